@@ -21,7 +21,7 @@ pub(crate) fn known_partitions(view: &ClusterView) -> u16 {
 }
 
 /// Returns the lines that explain the partition of the last record that any producer sent; empty before the first
-/// record. If that record has a key, the key of the subject `about` is explained instead.
+/// record. If that record has a key and a subject `about` is given, the key of that subject is explained instead.
 #[must_use]
 pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
@@ -34,6 +34,7 @@ pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     let setup = &focus.topic().producer;
     let class = match node {
         NodeId::Producer(number) => focus.partitioner_of(number),
+        // The partitioner is known only for a simulated producer.
         _ => PartitionerClass::default(),
     };
     let ignores_keys = class.is_built_in() && setup.partitioner_ignore_keys;
@@ -49,6 +50,7 @@ pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     if last.key.is_none() {
         return sent.without_key(&class, "no key");
     }
+    // Without `about`, or if its partition cannot be computed, the last record's own key is explained.
     about
         .and_then(|subject| key_of(subject, view, focus.key_rule()))
         .and_then(|key| sent.as_if(key, &class))
@@ -87,6 +89,7 @@ impl Sent<'_> {
             let part = class.part_of(self.texts.key_text(key));
             u16::try_from(class.by_key().hash()?.partition(part.as_bytes(), self.partitions)?).ok()
         };
+        // The hash predicts the partition of another key only if it explains that of the real record.
         let is_placed_by_hash = partition_of(self.last.key?) == Some(self.last.partition);
         if !is_placed_by_hash {
             return None;
@@ -110,7 +113,7 @@ impl Sent<'_> {
 
     /// Returns the lines for a record whose partition does not depend on a key. `why` begins the first line.
     fn without_key(&self, class: &PartitionerClass, why: &str) -> Vec<String> {
-        let (how, stays) = match class.without_key() {
+        let (how, is_sticky) = match class.without_key() {
             Keyless::StickyByBatchSize => ("sticky partitioner", true),
             Keyless::StickyByBatch => ("sticky until a batch is full", true),
             Keyless::StickyBy64KiB => ("sticky until 64 KiB are sent", true),
@@ -122,7 +125,8 @@ impl Sent<'_> {
             Keyless::LeastBytes => ("the one with the fewest bytes", false),
             Keyless::Refused | Keyless::ByApplication => ("the application chooses", false),
         };
-        let to = if stays { self.stays() } else { self.to() };
+        // The second line is `→ P2`. A sticky partitioner adds `for this batch`.
+        let to = if is_sticky { self.stays() } else { self.to() };
         vec![format!("{why}: {how}"), to]
     }
 
@@ -137,8 +141,8 @@ impl Sent<'_> {
         hashed.unwrap_or_else(|| vec![format!("\"{}\"", shortened(key, MAX_LETTERS)), self.to()])
     }
 
-    /// Returns the lines that show the hash of `part`, the handling of its sign, and the modulo. `None` if the result
-    /// is not the record's partition.
+    /// Returns the lines that show the hash, the handling of its sign, and the modulo. `part` is the part of `key` that
+    /// is hashed. `None` if the result is not the record's partition.
     fn hashed(&self, rule: KeyHash, part: &str, key: &str) -> Option<Vec<String>> {
         let partition = rule.partition(part.as_bytes(), self.partitions)?;
         if partition != u32::from(self.last.partition) {

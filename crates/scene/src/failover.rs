@@ -9,8 +9,10 @@ use partitura_run::Run;
 /// speed, it would take writes before it has its crown.
 const MAX_BEAT_US: Micros = 10_000;
 
-/// Shows the old leader in `view` for each partition whose failover was less than `beat_us` ago.
+/// Shows the old leader in `view` for each partition whose failover was less than `beat_us` ago, so that the ISR and
+/// the leader change one after the other. `beat_us` is the virtual time that one second on the screen covers.
 pub(crate) fn hold_back_new_leaders(view: &mut ClusterView, run: &Run, beat_us: Micros) {
+    // At a higher speed, the new leader would be seen to take writes before it has its crown.
     if beat_us > MAX_BEAT_US {
         return;
     }

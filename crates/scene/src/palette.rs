@@ -35,7 +35,7 @@ impl Palette {
         let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let named: Vec<KeyId> = named.collect();
         let highlighted_keys = keys.iter().copied().filter(|key| named.contains(key));
-        // Real clients can have thousands of keys. The first ones get a letter of their own.
+        // Real clients can have thousands of keys. Only the first 26 are added, as many as there are letters.
         let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);
         let all: Vec<KeyId> = keys.iter().copied().chain(real).collect();
         Self {
@@ -48,7 +48,8 @@ impl Palette {
     fn with_highlighted_keys(texts: &Dictionary, keys: &[KeyId], highlighted_keys: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
         let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
-        // Highlighted keys come first only if the colours run out. So lessons with the same keys have the same colours.
+        // Highlighted keys get the first colours only if there are too few for all keys. Otherwise the order stays, so
+        // that lessons with the same keys have the same colours.
         let coloured_first = if keys.len() > Colour::COUNT {
             &highlighted_keys[..]
         } else {
@@ -60,6 +61,7 @@ impl Palette {
                 next_colour += 1;
                 next_colour - 1
             });
+            // `ranks` has the label and the colour of each key, by the key's index in the dictionary.
             if let Some(entry) = ranks.get_mut(key.index()) {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }
@@ -141,6 +143,7 @@ fn labels(keys: &[&str]) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut spare = (0..).map(letters);
     let label = |key: &&str| {
+        // The placeholder for records without a key gets no letters.
         if *key == NO_KEY {
             return String::new();
         }

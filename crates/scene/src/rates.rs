@@ -51,11 +51,12 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     let is_behind = |partition: PartitionId, next: Offset| {
         let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
         let entry = log.and_then(|log| log.entries_from(next).next());
-        let sent_us = entry.and_then(|entry| Some(entry.batch.sent_us(entry.record_at(next)?.0)));
+        let sent_us = entry.and_then(|entry| entry.record_at(next).map(|(index, _)| entry.batch.sent_us(index)));
         sent_us.is_some_and(|sent_us| sent_us + LONG_BACKLOG_US < world.now())
     };
     let owned = || app.consumer().owned();
-    // Until its first fetch is answered, a new owner is idle, and the partition's rate is that of the former owner.
+    // A new owner knows no high watermark until its first fetch is answered. Until then it is idle, and the partition's
+    // rate is that of the former owner.
     let fetched = owned().filter(|own| own.high_watermark > 0);
     let per_s: f64 = fetched.map(|own| rate_out(run, group, own.partition)).sum();
     // A commit usually takes milliseconds. Without a coordinator it can take a minute, in which nothing is processed.

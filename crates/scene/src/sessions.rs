@@ -21,6 +21,7 @@ pub(crate) struct Session {
 }
 
 impl Session {
+    /// Returns the state of the broker's heartbeat session with the active controller. A fenced broker has none left.
     pub(crate) fn of(broker: &BrokerView, view: &ClusterView, focus: Focus) -> Self {
         let active = focus
             .controllers()
@@ -45,7 +46,7 @@ impl Session {
         let state = if !broker.unfenced {
             SessionState::Over
         } else if view.active_controller.is_none() || !focus.controllers_have_majority() {
-            // No countdown could end in an election.
+            // No controller could fence the broker and elect new leaders, so a countdown would mislead.
             SessionState::Unwatched
         } else if is_late || !is_heard {
             SessionState::Expiring

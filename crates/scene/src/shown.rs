@@ -53,8 +53,10 @@ impl ShownRun {
         let run = playback.runs().or_left(side);
         let focus = run.focus();
         let mut view = focus.view();
+        // The symptoms that the lesson causes on purpose.
         let intended = playback.intended();
         let mut symptoms = Symptoms::from_view(run, focus, &view).with_intended(intended);
+        // A step that counts its own losses, and has none, does not show those of earlier steps.
         if playback.has_only_earlier_losses() {
             symptoms.remove(SymptomKind::RecordsLost);
         }
@@ -63,6 +65,7 @@ impl ShownRun {
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
 
+        // Choose the highlights.
         let shows_highlights = may_point && !playback.has_left_lesson() && !playback.mode().is_stage();
         let step = if shows_highlights { playback.step() } else { None };
         // A step's highlights apply only to the step's own topic.
@@ -82,7 +85,7 @@ impl ShownRun {
             Cow::from(targets)
         };
 
-        // The cache key of the palette.
+        // The palette is reused as long as the run and its keys are the same.
         let made_for = (
             playback.run_number(),
             focus.dictionary().key_count(),
@@ -175,6 +178,7 @@ fn show_group(view: &mut ClusterView, group: &str) {
                 .consumers
                 .iter()
                 .find(|consumer| Some(consumer.node.number()) == of_group.owner && *consumer.group == *shown.id);
+            // A consumer that is gone has no position any more.
             let owned = owner.filter(|consumer| !ProcessStatus::from_consumer(consumer).is_gone());
             let owned = owned.and_then(|consumer| consumer.owned.iter().find(|owned| owned.partition == row.index));
             row.committed = of_group.committed;

@@ -69,7 +69,7 @@ impl<'a> Style<'a> {
             step: playback.step(),
             highlights: clip.map_or(&[], |step| &step.highlight),
             clip_start_us: clip.map(|step| step.at_us),
-            // The stage crashes the leader of the first partition.
+            // The stage's crash action hits the leader of the first partition, so that one must stay in the picture.
             pinned_partition: is_stage.then_some(0),
             control_used_us: playback.control_use().map(|used| used.at_us),
             own_record,

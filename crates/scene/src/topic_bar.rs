@@ -48,10 +48,12 @@ impl TopicBar {
         let names = run.world().setup().names(Scope::Topic);
         let entries = shown.topics().map(|topic| {
             let is_shown = topic.topic == shown.topic;
+            // `shown` also has the selected group, whose symptoms count for the shown topic.
             let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
             let name = &topic.topic().name;
             let short = shortened_among(name, &names, LABEL);
-            // The button cuts a long name off by itself, which is enough if its start tells it from the others.
+            // `short` keeps the part of a long name that tells it from the others. If that is its start, the full name
+            // will do, because the button cuts it off by itself.
             let is_cut_at_end = short == shortened(name, LABEL);
             TopicEntry {
                 name: name.clone(),
@@ -75,10 +77,11 @@ impl TopicBar {
             } else {
                 None
             };
+            // Internal topics go last. Before that, topics with a symptom come first, faults before warnings.
             (entry.is_internal, severity.is_none(), severity)
         });
         if is_crowded {
-            // The index of the last topic with a button. One more slot opens the list of the others.
+            // The last button opens the list of the other topics, so this is the index of the last topic with a button.
             let last = MAX_BUTTONS - 2;
             if let Some(shown) = buttons.iter().position(|entry| entry.is_shown)
                 && shown > last

@@ -31,6 +31,7 @@ impl Lamp {
         watched.map(|metric| Self::new(metric, focus, view)).collect()
     }
 
+    /// Creates the lamp of `metric`. If its alert fires, finds the partitions and the brokers that it is about.
     fn new(metric: AlertMetric, focus: Focus, view: &ClusterView) -> Self {
         let alert = focus.alerts().iter().find(|alert| alert.metric == metric).copied();
         if alert.is_none() {
@@ -42,6 +43,7 @@ impl Lamp {
             };
         }
 
+        // An offline partition counts only as offline.
         let is_counted = |row: &&PartitionView| match metric {
             AlertMetric::UnderReplicated => row.under_replicated && !row.offline,
             AlertMetric::AtMinIsr => row.at_min_isr && !row.offline,
@@ -51,6 +53,7 @@ impl Lamp {
             AlertMetric::Disk => false,
         };
         let rows = view.partitions.iter().filter(is_counted);
+        // For an alert about replicas, a broker is affected if its replica of a counted partition is not in sync.
         let is_affected = |id: &BrokerId| match metric {
             AlertMetric::Disk => focus.disk_percent(*id) >= Some(AlertMetric::DISK_LIMIT_PERCENT),
             AlertMetric::Lag => false,

@@ -24,6 +24,7 @@ pub(crate) fn lamps_width(picture: f64) -> f64 {
 /// Draws the lamps from the top of `bounds`. `wires_of` returns the wires of a lamp, each as the points from the
 /// affected element to the left edge of `bounds`. A click on a lit lamp opens the cause of its alert.
 pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
+    // The lamps are stacked, `pitch` pixels apart. The gutter on their left is for the wires.
     let pitch = (bounds.h / lamps.len().max(1) as f64).min(MAX_PITCH);
     let gutter = (bounds.w * 0.14).max(12.0);
     let gap = (pitch * 0.1).min(8.0);
@@ -59,6 +60,7 @@ fn wire(points: &[Point], end: Point, ink: Ink) -> Vec<Shape> {
     vec![ink.stroke(2.5).path(path), ink.fill().circle(*first, 5.0)]
 }
 
+/// Draws a rounded frame with a lamp in it. `lit` is the colour of a firing alert, or `None` for a dark lamp.
 fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
     let mut shapes = match lit {
         Some(ink) => vec![
@@ -86,6 +88,7 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     let radius = size * 0.21;
     let foot = centre.y + size * 0.28;
     let dome_centre = Point::new(centre.x, centre.y + size * 0.04);
+    // The dome is a half circle on two straight sides. The factors are proportions of the square.
     let mut dome = PathData::lines(&[(dome_centre.x - radius, foot), (dome_centre.x - radius, dome_centre.y)]);
     dome.arc_to(
         (radius, radius),
@@ -98,6 +101,7 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     let base = Rect::new(dome_centre.x - radius * 1.35, foot, radius * 2.7, size * 0.09);
     let mut shapes = vec![paint.path(dome), Ink::Edge.fill().rect(base, 1.5)];
     if let Some(ink) = lit {
+        // Five rays fan out evenly over the upper half.
         let mut rays = PathData::default();
         for angle in [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| part * PI) {
             let ray_point = |distance: f64| {

@@ -35,7 +35,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     let mut changed: Vec<ScopedSetting> = set_by_user.collect();
     // Equal actions on both sides make no difference.
     if plans[0].actions != plans[1].actions {
-        // In the free mode, an action may have redeployed the clients with other settings.
+        // In a continuous run (the free mode), an action may have redeployed the clients with other settings.
         if left.is_continuous() {
             let client_settings = Setting::all().filter(|setting| setting.is_redeployable());
             changed.extend(client_settings.map(|setting| left.scoped(setting)));
@@ -44,8 +44,9 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
         changed.extend(actions.filter_map(|action| {
             // Some commands change a setting. `of` is the topic or the group that the command names, if any.
             let (of, command) = action.command.split();
+            let (setting, _value) = Setting::of_command(command)?;
             Some(ScopedSetting {
-                setting: Setting::of_command(command)?.0,
+                setting,
                 of: of.map(str::to_owned),
             })
         }));
@@ -82,7 +83,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     differences
 }
 
-/// Formats the settings that the user chose for the whole run as a title.
+/// Formats the first `NAMED` settings that the user chose for the whole run as a title. Long values are shortened.
 fn chosen(run: &Run) -> String {
     let settings = &run.plan().settings;
     let named = settings.iter().take(NAMED);
@@ -107,7 +108,8 @@ fn chosen(run: &Run) -> String {
 #[must_use]
 pub fn titles(left: &Run, right: &Run, differences: &[Difference]) -> Sides<String> {
     if differences.is_empty() {
-        // One run keeps a value from the start, and the script of the other run has reached the same value meanwhile.
+        // The plans can differ although no value does right now: one run has had a value from the start, and the
+        // script of the other has set the same value since.
         if left.plan().settings != right.plan().settings {
             return Sides {
                 left: chosen(left),

@@ -15,8 +15,8 @@ pub struct Moved {
     pub records: u64,
 }
 
-/// Compares the partitions of each subject in two runs. Only the first
-/// `Writes::COUNTED_SUBJECTS` subjects are counted by partition.
+/// Counts the subjects, and their records, that the `second` run has written to other partitions than the `first`.
+/// Only the first `Writes::COUNTED_SUBJECTS` subjects are counted by partition.
 #[must_use]
 pub fn moved(first: Focus, second: Focus) -> Moved {
     let before = &first.writes().partitions;
@@ -27,6 +27,7 @@ pub fn moved(first: Focus, second: Focus) -> Moved {
         let Some(key) = second.dictionary().key_at(index) else {
             continue;
         };
+        // Each run has its own ids for the keys. Only a subject with records in both runs can be compared.
         let Some(key_in_first) = same_key(first, second, key).filter(|id| has_records(before, *id)) else {
             continue;
         };
@@ -39,6 +40,7 @@ pub fn moved(first: Focus, second: Focus) -> Moved {
             if was_used { 0 } else { counters.about(key) }
         };
         let records: u64 = after.partitions.iter().enumerate().map(moved_records).sum();
+        // `of_keys` counts the compared subjects, and `keys` those that have moved.
         moved.of_keys += 1;
         if records > 0 {
             moved.keys += 1;

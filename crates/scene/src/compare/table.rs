@@ -76,6 +76,7 @@ impl Comparison {
         let focuses = [left.focus(), right.focus()];
         let mut readings = focuses.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
+        // Each metric that can be compared gets a row. Consecutive rows of one section form a group.
         for (metric, compared) in Metric::all().filter_map(|metric| Some((metric, metric.compared?))) {
             // With neither a partition nor a key, `get` reads the value of the whole run.
             let cells = readings
@@ -103,6 +104,7 @@ impl Comparison {
     }
 }
 
+/// Builds a row of the table. `better` says whether a higher or a lower value wins, which decides the marked side.
 fn row(
     id: &'static str,
     name: &'static str,

@@ -41,14 +41,17 @@ struct LastDrawing {
 }
 
 impl Animator {
-    /// Draws `view` for the display time `at_us`. `playback` has the run of the request.
+    /// Draws `view` for the display time `at_us`, and adds the drawing to the animation that blends it into frames.
+    /// `playback` has the run of the request.
     pub fn draw(&mut self, at_us: u64, view: &DrawnView, playback: &Playback, mut request: DrawingRequest) -> Drawing {
-        // A drawing for the same time replaces the last, which is then never seen, and must leave no trace.
+        // `memory` is what one drawing passes on to the next. A drawing for the same time replaces the last one, which
+        // is then never seen, so the memory is rolled back to what it was before that one.
         match &self.before {
             Some((last_us, before)) if at_us <= *last_us => self.memory.clone_from(before),
             _ => self.before = Some((at_us, self.memory.clone())),
         }
 
+        // Find out how this drawing follows the last one.
         let now = LastDrawing {
             view: view.id,
             run_number: playback.run_number(),
@@ -80,6 +83,7 @@ impl Animator {
         if motion == TileMotion::Appear && transition == Transition::Step {
             transition = Transition::Jump;
         }
+        // Move the tiles that travel. `size.0` is the width of the picture.
         self.memory.flights.follow(drawing.size.0, &drawing.tiles, motion);
 
         let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
@@ -100,6 +104,7 @@ impl Animator {
             id: "hints".to_owned(),
             shapes: drawing.hints.clone(),
         });
+        // With reduced motion, nothing is blended with earlier drawings, and nothing travels.
         if self.is_motion_reduced {
             self.animation = Animation::default();
             layers

@@ -65,7 +65,8 @@ impl Sheet<'_> {
         shapes.filter_map(Shape::text_bounds).chain(named).collect()
     }
 
-    /// Chooses a variant of each caption that none of the step's `tags` covers.
+    /// Chooses the first variant of each caption that is inside the picture and overlaps no text, no key name and none
+    /// of `tags`, which are the frames of the step's labels. A caption without such a variant is left out.
     pub(super) fn place_captions(&self, tags: &[Rect]) -> Vec<PlacedCaption> {
         if self.captions.is_empty() {
             return Vec::new();
@@ -105,20 +106,20 @@ impl Sheet<'_> {
             label,
         } in captions
         {
-            // The width of a text is only an estimate, so a pill has it in its middle.
+            // The width of a text is only an estimate, so a text on a rounded background (a pill) is centred on it.
             let centred = label.clone().middle().at(frame.centre().x, label.at.y);
             let ink_on_pill = if matches!(label.ink, Ink::Key(_)) {
                 Ink::OnKey
             } else {
                 Ink::Paper
             };
-            // `words` keeps only the letters of the text.
+            // `about` identifies the layer that the caption belongs to. `words` keeps only the letters of the text.
             let name = (about, words(&label.text));
             let caption_shapes = match style {
                 CaptionStyle::Plain => vec![Shape::Text(label)],
                 CaptionStyle::Patched => vec![Ink::Paper.fill().rect(frame, frame.h / 2.0), Shape::Text(centred)],
                 CaptionStyle::Filled => {
-                    // The records behind it can have nearly its colour.
+                    // The edge sets the pill off from the records behind it, which can have nearly its colour.
                     let paint = label.ink.fill().edged(Ink::Paper, 1.5);
                     vec![paint.rect(frame, frame.h / 2.0), ink_on_pill.text(centred)]
                 }

@@ -75,12 +75,14 @@ impl ConsumerLook {
     /// Returns the card, with texts in the size `font`.
     pub(crate) fn card(&self, font: f64) -> ConsumerCard {
         let status = self.consumer_status();
+        // `busy` is the utilization from 0 to 1. Only a working consumer shows it.
         let busy = if status == ConsumerStatus::Works {
             self.busy
         } else {
             None
         };
         let permille = busy.map(|busy| (1_000.0 * busy) as u32);
+        // The notes are variants of one text, the longest first. Notes that the view has set replace the status.
         let notes = if !self.notes.is_empty() {
             self.notes.clone()
         } else if status == ConsumerStatus::Spare {

@@ -24,13 +24,15 @@ pub struct Delayed<T> {
 }
 
 impl<T> Delayed<T> {
-    /// Adds the `value` of the drawing at `at_us`, which has `text`, and returns the value to show. Unless the run
-    /// `is_playing` that is the new one, because no other drawing will follow.
+    /// Queues the `value` of the drawing at `at_us`, whose text is `text`, and returns the value to show now. A value
+    /// waits until the picture's own texts change. If the run is paused, it is shown at once, because no other drawing
+    /// will follow.
     pub fn update(&mut self, at_us: u64, is_playing: bool, text: &str, value: T) -> &T {
         let words = words(text);
         self.waiting.push_back(Entry { at_us, words, value });
         let is_due = |entry: &&Entry<T>| !is_playing || entry.at_us + Animation::TEXT_DELAY_US <= at_us;
         let due_count = self.waiting.iter().take_while(is_due).count();
+        // Of the values that are due, only the newest matters.
         let Some(mut next) = self.waiting.drain(..due_count).next_back() else {
             return &self.shown.value;
         };

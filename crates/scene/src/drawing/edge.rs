@@ -22,7 +22,8 @@ pub(super) struct Stream {
 }
 
 impl Sheet<'_> {
-    /// The shapes of an edge. With a `width` of 0 nothing passes, and it is a dashed line with an arrow.
+    /// Draws an edge: a connection that records pass along, made of the segments `courses`. With a `width` of 0 nothing
+    /// passes, and it is a dashed line with an arrow.
     pub(crate) fn edge(&self, courses: &[Course], width: f64) -> Vec<Shape> {
         let mut path = PathData::default();
         courses.iter().for_each(|course| course.add_to(&mut path));
@@ -31,6 +32,7 @@ impl Sheet<'_> {
         }
         let mut arrow = PathData::default();
         if let Some(last) = courses.last() {
+            // The arrowhead points along the last tenth of the last segment.
             arrow.add_arrow(last.at(0.9), last.at(1.0), 5.0);
         }
         vec![
@@ -56,7 +58,7 @@ impl Sheet<'_> {
                 .filter(|(at_us, ..)| unit_hash(*at_us) < kept_share)
             {
                 let (subject, sequence) = record;
-                // The dots are scattered across a wide edge.
+                // The dots are scattered across a wide edge: `aside` pixels from its middle, in the direction `across`.
                 let aside = (unit_hash(sequence.into()) - 0.5) * (stream.width - 6.0).max(0.0);
                 let across = stream.route.across(distance);
                 let colour = self.shown.palette.colour(subject);
@@ -92,6 +94,7 @@ impl Sheet<'_> {
         let route = Route::along(courses);
         let length = route.length();
         let now = self.now;
+        // `dot_speed` is in pixels per second on screen, and `speed` is the ratio of virtual time to screen time.
         let pixels_per_us = self.dot_speed / 1e6 / self.speed;
         let placed = passed.map(|(at_us, record)| (at_us, record, now.saturating_sub(at_us) as f64 * pixels_per_us));
         let mut on_edge = placed.take_while(|(.., distance)| *distance <= length);
@@ -114,6 +117,7 @@ impl Sheet<'_> {
         let now = self.now;
         let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
         let distance = |arrival: &Arrival| length * (1.0 - (arrival.at_us - now) as f64 / travel_us);
+        // The newest come first, as `add_stream` expects. A record with a negative distance has not set out yet.
         let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > now);
         // A record that is not sent yet can be drawn only if the run already knows its name and its key.
         let on_edge = coming.filter(|arrival| distance(arrival) >= 0.0 && self.knows(arrival.record, RouteKey::Own));
@@ -125,9 +129,10 @@ impl Sheet<'_> {
             return self.add_stream(id_of(part), route, width, &mut placed);
         };
 
-        // A clip ends with all its tiles at rest.
         let route = Rc::new(route);
         for arrival in on_edge {
+            // A clip ends with all its tiles at rest, so none sets out that would land after the pause. A followed
+            // record is drawn separately.
             if !arrival.is_after_pause && !self.is_followed(arrival.record) {
                 // With 0 as the edge, a tile's identity between drawings depends only on its record.
                 self.pass(0, arrival.record, &route, distance(arrival), slot, shows_key);
@@ -166,7 +171,8 @@ impl Sheet<'_> {
         let mut records: Vec<(Micros, RecordId, f64)> = Vec::new();
         // A followed record is drawn separately, so it gets no dot.
         for (at_us, record, distance) in dots.filter(|(_, record, _)| !self.is_followed(*record)) {
-            // Only the first record of each time slot gets a dot, so the same dots are chosen in each drawing.
+            // Only the oldest record of each time slot gets a dot, so the same dots are chosen in each drawing. It
+            // replaces the newer one that was pushed before it.
             records.pop_if(|(later_us, ..)| *later_us / slot_us == at_us / slot_us);
             records.push((at_us, record, distance));
         }

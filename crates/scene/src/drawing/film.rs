@@ -64,6 +64,7 @@ pub(crate) struct Film {
 }
 
 impl Film {
+    /// Puts `playback` on a simulated screen of `size` pixels, draws its first picture, and lets one tick pass.
     pub(crate) fn new(playback: Playback, size: (f64, f64)) -> Self {
         let mut film = Self {
             playback,
@@ -106,14 +107,18 @@ impl Film {
         self
     }
 
+    /// Draws the picture and its caption for the display time `at_us`. During a seek, or in a view without a picture,
+    /// the last drawing stays.
     fn draw(&mut self, at_us: u64) {
         let playback = &self.playback;
-        let usual = if playback.mode().is_stage() {
+        let default_view = if playback.mode().is_stage() {
             playback.stage_view()
         } else {
             playback.step_view()
         };
-        if let Some(view) = DrawnView::of(self.view.unwrap_or(usual)).filter(|_| !playback.is_seeking()) {
+        if let Some(view) = DrawnView::of(self.view.unwrap_or(default_view))
+            && !playback.is_seeking()
+        {
             let draw = |request: super::DrawingRequest| {
                 let line = StatusLine::from_playback(playback, Side::Left, &request.shown.symptoms);
                 let text = line.map(|line| line.text).unwrap_or_default();

@@ -37,8 +37,9 @@ impl<'r> Sheet<'r> {
         legs
     }
 
-    /// Draws the record of `leg` on `route`, which leads to `goal`. Once it is stored in the log whose tiles have
-    /// `instance`, its tile lies on that of its cell, if that has a name. So this must come after the log is drawn.
+    /// Draws the tile of a followed record on its way along `route` to `goal`. `instance` identifies the tiles of the
+    /// log in which the leg ends. Once the record is stored there, its tile copies the named tile in its cell, so the
+    /// log must be drawn first.
     pub(crate) fn follow(&mut self, leg: &Leg, route: Vec<Point>, goal: Rect, instance: u16, shows_key: bool) {
         let mut tile = self.keyed_tile(leg.record, FOLLOWED, goal, shows_key);
         // A record is forwarded to a retry topic or the DLQ because it has failed. A redrive goes to the main topic.
@@ -62,12 +63,13 @@ impl<'r> Sheet<'r> {
             };
         }
 
-        // A line can run closer to the edge of the picture than the tile and its frame fit.
+        // A route can run close to the left or the bottom edge of the picture. Keep the tile and its frame inside.
         let (margin_x, margin_y) = (goal.w / 2.0 + FRAME, goal.h / 2.0 + FRAME);
         let inside = |point: Point| Point::new(point.x.max(margin_x), point.y.min(self.drawing.size.1 - margin_y));
         tile.travel = Some(Travel {
             route: route.into_iter().map(inside).collect(),
             schedule: Some(Schedule {
+                // The end time serves as the id of the leg.
                 leg: leg.time.end,
                 progress: leg.progress(self.now),
                 has_ended: self.now >= leg.time.end,

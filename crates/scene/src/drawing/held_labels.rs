@@ -37,12 +37,14 @@ impl HeldLabels {
     /// `width` is that of the picture. `step_ms` is the time for which the run has played since that drawing. With
     /// `None`, the layers stay as they are, and none of their labels counts as new.
     pub(super) fn apply(&mut self, layers: &mut Vec<Layer>, width: f64, step_ms: Option<f64>) {
+        // Age the labels of the last drawing.
         let mut before = take(&mut self.labels);
         for label in &mut before {
             label.age_ms += step_ms.unwrap_or(f64::INFINITY);
         }
 
-        // A label that jumps far does not move there, but fades out and in.
+        // Find the labels to hold: those that are gone before they could be read. A label that has jumped far counts as
+        // another one, because the animation fades it out and in.
         let is_same = |old: &ShownLabel, id: u64, bounds: Rect| {
             old.id == id && (old.bounds.x - bounds.x).abs() <= Animation::MAX_MOVE_SHARE * width
         };
@@ -58,8 +60,9 @@ impl HeldLabels {
                 .cloned(),
         );
 
+        // Remember the labels of this drawing, and remove the new ones that must wait for a held one.
         for (layer, labels) in layers.iter_mut().zip(found) {
-            // From the back, so that removing a label leaves the places of the others as they are.
+            // `places` are the indexes of a label's shapes. Going backwards keeps them valid when a label is removed.
             for FoundLabel {
                 words,
                 id,
@@ -97,6 +100,7 @@ impl HeldLabels {
             }
         }
 
+        // Draw the held labels again.
         for label in held {
             let id = label.layer.clone();
             let shapes = label.shapes.clone();

@@ -26,7 +26,7 @@ pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>)
         .collect()
 }
 
-/// The symbols of a strip.
+/// Returns the legend entries for a log. Each is a sample drawing in the box `SAMPLE`, with its meaning.
 pub(crate) fn log_symbols() -> Vec<LegendEntry> {
     let key = Ink::Key(Colour::from_rank(1));
     let at = SAMPLE.centre();
@@ -64,6 +64,7 @@ pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
     let at = SAMPLE.centre();
     let frame = SAMPLE.inset(6.0);
     let badge = |badge: Badge| badge.shapes(Point::new(at.x - badge.width() / 2.0, at.y)).to_vec();
+    let is_down = true;
     let fault = Badge {
         is_filled: true,
         ..Badge::new("✕", Ink::Bad)
@@ -79,7 +80,7 @@ pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
             .shapes(at, 13.0),
             "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",
         ),
-        (symbols::card(frame, true, None), "A process that is down."),
+        (symbols::card(frame, is_down, None), "A process that is down."),
         (
             badge(fault),
             "A fault: records are stuck or lost, or a process has failed.",

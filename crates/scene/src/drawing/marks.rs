@@ -14,14 +14,15 @@ const MIN_TAG_FONT: f64 = 12.0;
 impl Sheet<'_> {
     /// Draws what lies on top of a finished view: names, the step's labels, captions, and the ring of the selection.
     pub(super) fn draw_marks(&mut self) {
-        // The names and labels try to spare the captions. The captions are then placed again, around them.
+        // Place the captions first, so that the names and labels can avoid them. Those may still have to cover one, so
+        // the captions are then placed again, around them.
         let mut captions = self.place_captions(&[]);
         self.draw_labels(&Vec::from_iter(captions.iter().map(|caption| caption.frame)));
         let names = self
             .drawing
             .tiles
             .iter()
-            .filter_map(|tile| Some(tile.callout.as_ref()?.0));
+            .filter_map(|tile| tile.callout.as_ref().map(|(frame, _)| *frame));
         let tags = Vec::from_iter(names.chain(self.drawing.labels.iter().filter_map(Shape::text_bounds)));
         if !tags.is_empty() {
             captions = self.place_captions(&tags);
@@ -29,6 +30,7 @@ impl Sheet<'_> {
         self.draw_captions(captions);
         self.note_records();
 
+        // Draw a ring around the element that the user has selected.
         let is_selected = |hotspot: &&Hotspot| {
             hotspot.click.target.is_some() && hotspot.click.target == self.request.choices.selected
         };
@@ -38,9 +40,10 @@ impl Sheet<'_> {
             .extend(selected.map(|hotspot| Ink::Focus.stroke(2.0).rect(hotspot.rect, 9.0)));
     }
 
-    /// A record can have a tile in several strips. Leaves its name only on the tile that is followed, or whose movement
-    /// began last, or else on the first.
+    /// Leaves the name (callout) of a record on only one of its tiles, if it has tiles in several strips. The followed
+    /// tile keeps it, or else the one whose movement began last, or else the first.
     pub(super) fn keep_last_callouts(&mut self) {
+        // The picture has no record in a strip, and none that is followed.
         if self.stored_records.is_empty() && self.run.legs().is_empty() {
             return;
         }
@@ -61,7 +64,8 @@ impl Sheet<'_> {
             if !seen.contains(&name) {
                 seen.push(name);
             } else if has_retry_topics || followed.contains(&name) {
-                // For a record that moves on, the frame shows where it is now. So its other tiles lose that, too.
+                // A followed or retried record moves on, and its highlight frame shows where it is now. So its other
+                // tiles lose the frame along with the name.
                 tile.title = None;
             } else {
                 // An empty title keeps the frame, without a callout.
@@ -80,7 +84,7 @@ impl Sheet<'_> {
         let taken = if has_tags { self.taken_space() } else { Vec::new() };
         let drawing = &mut self.drawing;
 
-        // In a picture without replicas, a partition stands for its leader.
+        // In a picture without replicas, a mark of `leader of 3` falls back to the bounds of `partition 3`.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
             let partition = name
                 .strip_prefix("leader of ")
@@ -101,12 +105,13 @@ impl Sheet<'_> {
         }
 
         let font = self.min_font.max(MIN_TAG_FONT);
-        // A label stays off the texts in `taken`, and if possible off the avoided and the spared areas. It keeps its
-        // position from the last frame unless another is much better.
+        // A label never covers the texts in `taken`, and if possible none of the areas that the view keeps clear, no
+        // caption and no key name. It keeps its position from the last frame unless another is much better.
         let mut label_layout = TagLayout::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), font, taken)
             .avoiding(take(&mut self.kept_clear))
             .sparing([captions, &self.named_cells].concat())
             .continuing(take(&mut self.state.tags));
+        // Place the names of the records, then the view's notes, then the step's rings with their labels.
         drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(label_layout.label(near, &text));

@@ -88,7 +88,7 @@ impl<'r> Sheet<'r> {
         let dictionary = run.focus().world().dictionary();
         state.begin(run.now(), speed);
 
-        let id = |name: &RecordName| Some((dictionary.find_key(&name.subject)?, name.sequence));
+        let id_of_name = |name: &RecordName| Some((dictionary.find_key(&name.subject)?, name.sequence));
         // The named records are those that the step points at, the one that the user has selected, and those that are
         // followed. The selection is left out while it could give away an answer.
         let selected = if style.hides_results {
@@ -101,7 +101,7 @@ impl<'r> Sheet<'r> {
         let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
         for (id, label) in pointed
             .chain(selected)
-            .filter_map(|(name, label)| Some((id(name)?, label)))
+            .filter_map(|(name, label)| Some((id_of_name(name)?, label)))
         {
             // A record can be named several times, and keeps its first label.
             match named.iter_mut().find(|(other, _)| *other == id) {
@@ -109,21 +109,23 @@ impl<'r> Sheet<'r> {
                 None => named.push((id, label)),
             }
         }
-        let on_trail = run
+        let followed = run
             .projections()
             .system
             .trails
             .followed()
             .filter(|id| named.iter().all(|(other, _)| other != id));
-        named.extend(on_trail.map(|(key, sequence)| {
+        named.extend(followed.map(|(key, sequence)| {
             let subject = shown.palette.text(key).to_owned();
             ((key, sequence), Some(RecordName { subject, sequence }.label()))
         }));
 
+        // The highlighted keys are those that the step points at, and those of the named records.
         let step_keys = style
             .highlights
             .iter()
             .filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
+        // The widest name among the frequent keys decides whether tiles show names or initials.
         let frequent = run.focus().known_keys().iter().take(FREQUENT_KEYS);
         let frequent = frequent.map(|key| shown.palette.text(*key));
         let mut sheet = Self {

@@ -90,7 +90,7 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
     ((width / scale).round(), (height / scale).floor())
 }
 
-/// The line below the picture.
+/// Returns the caption of the demo on the start page, in which a visitor makes the key `anna` hot, and then salts it.
 pub fn caption(run: &Run) -> StatusLine {
     let has_backlog = Metric::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
     let needs_salt = matches!(next_button(run), Preset::Salt);

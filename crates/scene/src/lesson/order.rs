@@ -14,9 +14,9 @@ pub struct NextLesson {
     pub question: &'static str,
 }
 
-/// Returns the lesson after `id`; `None` after the last lesson and after one loaded from a file. On the interview path,
-/// only the most frequent questions follow each other. Any other learning path returns `None`, as it leads back to its
-/// own page.
+/// Returns the lesson after `id`; `None` after the last lesson and after one loaded from a file. `path` is the
+/// learning path that the reader is on. On the interview path, the lessons in `BEFORE_AN_INTERVIEW` follow each other.
+/// Any other path returns `None`, as it leads back to its own page.
 pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let all: Vec<&'static str> = match path {
         Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),

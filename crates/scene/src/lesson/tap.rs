@@ -32,7 +32,8 @@ pub fn hint(playback: &Playback) -> Option<String> {
     }
 }
 
-/// Returns the taps that the open step waits for, each with what it does.
+/// Returns the elements of the picture that the reader may tap instead of the open step's button or one of its answers,
+/// each with the intent that the tap triggers.
 fn offered(playback: &Playback) -> Vec<(&Tap, Intent)> {
     let Some(step) = playback.step() else {
         return Vec::new();
@@ -68,6 +69,7 @@ fn is_on(tap: &Tap, target: Target, palette: &Palette) -> bool {
     }
 }
 
+/// Returns what the hint calls the element that `tap` refers to, such as `broker 3`.
 fn name(tap: &Tap, playback: &Playback) -> String {
     let scenario = playback.run().scenario();
     match tap {

@@ -40,6 +40,7 @@ impl Highlights {
             else {
                 continue;
             };
+            // An element that is marked several times keeps its first label.
             match ringed.iter_mut().find(|(other, _)| *other == name) {
                 Some((_, label)) => *label = label.or(mark.label.as_deref()),
                 None => ringed.push((name, mark.label.as_deref())),

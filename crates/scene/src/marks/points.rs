@@ -75,6 +75,7 @@ pub fn resolve_highlights(
     let index_of = |partition: &lesson::PartitionRef| partition.index(partitions, producer);
     let mut highlights = Highlights::default();
     for Pointer { target, label, during } in pointers {
+        // Translate the lesson's target into an element of the picture, if it is one.
         let in_picture = match target {
             lesson::Target::Partition(partition) => Some(Target::Partition(index_of(partition))),
             lesson::Target::Replica(partition, broker) => Some(Target::Replica(index_of(partition), BrokerId(*broker))),
@@ -89,6 +90,7 @@ pub fn resolve_highlights(
             lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
             _ => None,
         };
+        // The parts of the page around the picture are highlighted by flags.
         match target {
             lesson::Target::Page => highlights.page = true,
             lesson::Target::Ledger => highlights.ledger = true,
@@ -100,7 +102,7 @@ pub fn resolve_highlights(
         }
 
         // Only elements of the picture get a mark, which finds its element by name. That is the canonical name, such as
-        // `partition 3` for `partition of ad-1`, or else the one in the lesson file.
+        // `partition 3` for `partition of ad-1`. Keys, and targets without such a name, keep that of the lesson file.
         let name = match target {
             lesson::Target::Page
             | lesson::Target::Ledger

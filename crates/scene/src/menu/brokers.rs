@@ -27,6 +27,7 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
         };
         act(Command::Rack { rack, fault })
     });
+    // `unless` disables the entry if the condition holds, and gives the reason.
     let cut = cut.unless(is_off(broker), "It is switched off already.");
     [cut].into_iter().chain(of_rack).collect()
 }
@@ -138,6 +139,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, focus:
     let others: Vec<BrokerId> = working.iter().copied().filter(|id| *id != broker.id).collect();
     let partitions = || focus.authoritative_image().partitions.values();
     let max_replication_factor = partitions().map(|state| state.replicas.len()).max().unwrap_or(1);
+    // Builds an entry that reassigns replicas over `brokers`. Each `unless` disables it if its condition holds.
     let reassign = |label, note, brokers: Vec<BrokerId>, command: fn(Vec<BrokerId>) -> Command| {
         let are_too_few = brokers.len() < max_replication_factor;
         entry(label, note, MenuAction::Act(command(brokers)))

@@ -21,8 +21,8 @@ const HAS_MEMBERS: &str =
 const HAS_MEMBERS_TOO: &str = "The group has members.";
 const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
-/// Builds the menu of the consumer with the number `wanted`; `None` if it is not in `view`. An action and its opposite
-/// share one slot.
+/// Builds the menu of the consumer with the number `wanted`; `None` if it is not in `view`. An action and its opposite,
+/// such as pause and resume, take the same place in the menu.
 pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let consumer = view
         .consumers
@@ -74,6 +74,8 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
         )
     };
 
+    // `if_it_runs` disables an entry while the process is paused or gone, and `if_it_is_there` only while it is gone.
+    // `rare` moves an entry into the submenu *More…*.
     let if_running = |entry: Entry| entry.if_it_runs(status);
     let mut entries = vec![
         crash_or_start,
@@ -94,6 +96,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
     let owns_nothing = consumer.owned.is_empty();
     entries.push(
         if_running(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
+            // A consumer that is gone keeps that as the reason why the entry is disabled.
             .unless(owns_nothing && !status.is_gone(), "No partitions.")
             .rare(),
     );
@@ -179,6 +182,7 @@ pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
             consumers,
         }),
     };
+    // `unless` disables an entry if its condition holds, and `rare` moves it into the submenu *More…*.
     entries.extend([
         entry(
             "Add a consumer",
@@ -279,6 +283,7 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
         let to = ResetTo::All(spec);
         act(Command::ResetOffsets { group, to }).unless(view.group.members > 0, why_disabled)
     };
+    // Offsets can be reset only while the group is empty. The first entry explains that, and the others keep it short.
     let mut entries = vec![
         reset_all(OffsetSpec::Earliest, HAS_MEMBERS),
         reset_all(OffsetSpec::Latest, HAS_MEMBERS_TOO),

@@ -11,7 +11,7 @@ pub fn lessons(open: Option<&str>) -> Menu {
     let mut entries: Vec<Entry> = built_in
         .map(|(id, question)| Entry {
             current: open == Some(id),
-            // The first lesson of each subject carries the subject's heading.
+            // The lessons are grouped by theme (`SUBJECTS`), and the first of each group carries its heading.
             heading: SUBJECTS
                 .iter()
                 .find(|subject| subject.lessons[0].id == id)

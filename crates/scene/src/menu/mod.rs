@@ -196,6 +196,7 @@ pub fn menu_of(target: Target, view: &ClusterView, focus: Focus) -> Option<Menu>
     }
 }
 
+/// Builds the menu of the shown topic's producers. Each simulated producer gets an entry that crashes or starts it.
 fn producers_menu(view: &ClusterView, focus: Focus) -> Menu {
     let keys = MenuAction::OpenView(ViewId::Keys.into());
     let events = MenuAction::Events(Target::Producers);
@@ -215,7 +216,8 @@ fn producers_menu(view: &ClusterView, focus: Focus) -> Menu {
             false => (ProcessFault::Start, "It starts with an empty buffer."),
         };
         let command = Command::Process { node, fault };
-        let label = format!("{} producer {}", command.button().0, node.number());
+        let (verb, _hint) = command.button();
+        let label = format!("{verb} producer {}", node.number());
         entries.push(entry(label, note, MenuAction::Act(command)).rare());
     }
     Menu {

@@ -10,6 +10,7 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::shortened;
 
+/// Builds the menu of the replica of partition `index` on `broker`. `None` if the topic has no such partition.
 pub(super) fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> Option<Menu> {
     let partition = view.partitions.get(usize::from(index))?;
     let id = view.broker_ids.of(broker);
@@ -34,6 +35,7 @@ pub(super) fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> 
     })
 }
 
+/// Builds the menu of partition `index`. `None` if the topic has no such partition.
 pub(super) fn partition_menu(index: u16, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let partition = view.partitions.iter().find(|partition| partition.index == index)?;
     let preferred_replicas_lead = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
@@ -52,6 +54,7 @@ pub(super) fn partition_menu(index: u16, view: &ClusterView, focus: Focus) -> Op
             "Shows the chain of causes.",
             MenuAction::WhyLeader(index),
         ),
+        // The elections cover all partitions. `unless` disables an entry, and `rare` moves it into *More…*.
         act(Command::ElectLeaders { unclean: false })
             .unless(preferred_replicas_lead, "They lead already.")
             .rare(),

@@ -36,9 +36,11 @@ pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
     }
 }
 
+/// Returns the entries that inject faults into an external system. Empty if it has no process that can fail.
 fn system_entries(system: System, world: &World) -> Vec<Entry> {
     let node = NodeId::System(system);
     let mut entries = match system {
+        // The model of Pulsar has no process, and supports no fault but the crash of a broker.
         System::Pulsar => {
             let crash = MenuAction::Act(Command::Process {
                 node,
@@ -70,6 +72,7 @@ fn region_entries(region: Region, world: &World) -> Vec<Entry> {
     ]
 }
 
+/// Returns an entry for each step of the migration from a message queue to Kafka, and marks the current one.
 fn migration_entries(world: &World) -> Vec<Entry> {
     let current_step = world.migration().map(|(migration, _)| migration.step());
     let steps = [

@@ -10,6 +10,7 @@ use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::is_cut_off;
 
+/// Builds the menu of a broker, with the faults of its process and its network first. `None` if it is not in `view`.
 pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
@@ -22,6 +23,7 @@ pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Opt
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
     entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut).rare());
+    // Only a run that serves real clients has this fault.
     if focus.setup().serves_clients {
         let note = "The next write of each real client is stored, but its connection breaks before the answer.";
         entries.push(entry("Lose an answer", note, MenuAction::Act(Command::LoseAnswer)));
@@ -43,6 +45,7 @@ fn rare_broker_entries(broker: &BrokerView, view: &ClusterView, focus: Focus) ->
         broker: id,
         bytes_per_s,
     };
+    // The entry removes the limit of a disk that has one, and otherwise sets one.
     entries.push(match broker.disk_bytes_per_s {
         Some(_) => act(limit_disk(None)),
         None => entry(
@@ -85,6 +88,7 @@ fn slow_disk(focus: Focus) -> u64 {
     (cluster_bytes_per_s / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
+/// Builds the menu of the controller `number`. `None` if it is not in `view`.
 pub(super) fn controller_menu(number: u8, view: &ClusterView, focus: Focus) -> Option<Menu> {
     let controller = view.controllers.iter().find(|controller| controller.number == number)?;
     let node = NodeId::Controller(number);

@@ -38,7 +38,8 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
     }
 }
 
-/// The target's name in a sentence, such as `partition 3` or `broker 1`.
+/// The target's name in a sentence about its events, such as `partition 3` or `broker 1`. A target that has no events
+/// of its own is named after the part whose events it shows, or else gets a placeholder.
 #[must_use]
 pub fn target_name(target: Target, ids: &BrokerIds) -> String {
     match target {

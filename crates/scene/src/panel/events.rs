@@ -45,7 +45,8 @@ pub struct Explanation {
     pub permission: Option<PermissionStatus>,
 }
 
-/// The causes of an event, as far as the trace still has them.
+/// Explains an event: its causes as far as the trace still has them, the current values of the settings that they
+/// depend on, and the missing permission after an authorization failure.
 pub fn explain(run: &Run, event: &Event) -> Explanation {
     let focus = run.focus();
     let naming = event_naming(focus);
@@ -91,6 +92,7 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
             newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }
         EventFilter::All => {
+            // Event ids start at 1, so this is the whole trace. Only its newest `SEARCHED` events are searched.
             let newest = run.world().trace().since(0).rev().take(SEARCHED);
             newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }

@@ -22,11 +22,14 @@ pub struct LagRow {
 }
 
 impl LagRow {
+    /// Formats a row of the lag table from a lag, the rates of writing and processing, and the time until the lag is
+    /// gone.
     fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, f64), when: DrainTime) -> Self {
         Self {
             name,
             lag: grouped(lag),
             in_per_s: grouped(in_per_s),
+            // A slow consumer keeps its decimals, so that it does not seem to stand still.
             out_per_s: if out_per_s < 1.0 {
                 round_to_digits(out_per_s, 2).to_string()
             } else {

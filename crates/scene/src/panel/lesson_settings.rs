@@ -19,7 +19,8 @@ pub struct LessonSettings {
 }
 
 impl LessonSettings {
-    /// The settings and the variants of the run's scenario.
+    /// Collects the settings that the run's lesson is about, and its variants. Empty if it has neither steps nor
+    /// variants.
     pub fn from_run(run: &Run) -> Self {
         let scenario = run.scenario();
         let plan = run.plan();
@@ -28,6 +29,7 @@ impl LessonSettings {
             return Self::default();
         }
 
+        // Separate the settings of what is shown from those of other topics and groups. `of` names the topic or group.
         let mut lesson = Self::default();
         let mut of_others = Vec::new();
         for ScopedSetting { setting, of } in changed(run) {
@@ -43,6 +45,7 @@ impl LessonSettings {
             }
         }
 
+        // Each of the others gets a label, and the selection that shows its topic or group, if that exists by now.
         for (setting, name) in of_others {
             let label = format!("{} of {name}", setting.name);
             let is_of_topic = setting.scope() == Scope::Topic;

@@ -41,9 +41,11 @@ pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[Read
             id: read.event,
             key: palette.record_mark((read.subject, read.sequence)),
             subject: texts.key_text(read.subject).to_string(),
+            // Only a value that the user or the scenario has written has a text. A generated one shows its number.
             written: value.is_some(),
             text: value.unwrap_or_else(|| format!("update {}", read.sequence)),
             source: format!("P{} · {}", read.partition, read.consumer),
+            // The sequence number of the later record that has overtaken this one, if any.
             after: read.after,
             sequence: read.sequence,
         }

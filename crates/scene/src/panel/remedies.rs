@@ -13,7 +13,8 @@ pub(super) fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
     remedies.filter_map(|remedy| trial(run, focus, remedy)).collect()
 }
 
-/// Builds the trial that applies a remedy. `None` if it would change nothing, or has an invalid value.
+/// Builds the trial that applies a remedy to the topic and group in `focus`. A trial is a second run with other
+/// settings, for comparison. `None` if it would change nothing, or has an invalid value.
 fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
     let mut settings = Vec::new();

@@ -193,7 +193,8 @@ pub struct MergedRow {
 /// Maximum number of subjects with a total.
 const MERGED: usize = 5;
 
-/// The totals of the most frequent subjects. Empty while the records of each subject are in one partition and in order.
+/// Returns the totals of the most frequent subjects, merged from their partial counts, as after salting. Empty while
+/// there is nothing to merge: each subject has one count in one partition, and its records are in order.
 #[must_use]
 pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
     let subjects = run.focus().merged_subjects();
@@ -302,8 +303,9 @@ impl Trial {
             plan.set(setting.clone(), value)?;
         }
         for action in &self.actions {
-            let before = plan.actions.partition_point(|other| other.at_us <= action.at_us);
-            plan.insert(before, action.clone())?;
+            // Keep the actions in order of time. The trial's action goes after those at the same time.
+            let index = plan.actions.partition_point(|other| other.at_us <= action.at_us);
+            plan.insert(index, action.clone())?;
         }
         Ok(plan)
     }

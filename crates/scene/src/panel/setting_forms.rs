@@ -6,7 +6,8 @@ use partitura_engine::setup::Setting;
 /// The last pair stands for all values that are not listed.
 pub type Forms = &'static [(&'static str, &'static str)];
 
-/// The forms of a setting's value. `None` if there is only one form.
+/// Returns the forms that a setting's value can take, each as an example value and its description. `None` if there is
+/// only one form.
 #[must_use]
 pub fn forms_of(setting: &Setting) -> Option<Forms> {
     match setting {

@@ -34,6 +34,7 @@ fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
     if missing.is_empty() {
         return Some((0, if name == wanted { 0 } else { setting.name.len() }));
     }
+    // The words that the name lacks must all be in the setting's description.
     let described = words(&format!(
         "{} {} {}",
         setting.label(),

@@ -89,6 +89,7 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
     })
 }
 
+/// Returns the sections of the settings panel that a view has in addition to the common ones.
 fn own(view_id: ViewId) -> &'static [PanelSection] {
     use PanelSection as Section;
     match view_id {

@@ -52,7 +52,7 @@ pub struct VerdictRecord {
 }
 
 impl Verdict {
-    /// Builds the verdict from the current state of `world`.
+    /// Builds the verdict on the records of real clients: how many were acknowledged, lost or duplicated so far.
     #[must_use]
     pub fn new(world: &World, palette: &Palette) -> Self {
         let report = world.external_report();
@@ -67,6 +67,7 @@ impl Verdict {
                 listed(&report.records_stored_twice),
             ),
             clients: clients.collect(),
+            // The sums of a single topic would only repeat the lines.
             topics: if report.topics.len() > 1 {
                 report.topics
             } else {
@@ -76,6 +77,8 @@ impl Verdict {
     }
 }
 
+/// Returns a line for each outcome of the real clients' records. `lost` and `twice` are the records to list under the
+/// lines for lost and duplicated ones.
 fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictRecord>) -> Vec<VerdictLine> {
     let line = |id, name, about, count| VerdictLine {
         id,
@@ -90,6 +93,7 @@ fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         records,
         ..line(id, outcome.label(), outcome.about(), metrics.outcomes[outcome])
     };
+    // Equal records are only suspected duplicates, so they are not marked as a fault.
     let suspected = |id, how: DuplicateKind| line(id, how.label(), how.about(), metrics.repeats(how));
     let mut lines = vec![
         line(

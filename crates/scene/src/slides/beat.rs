@@ -31,7 +31,8 @@ pub enum Move {
 }
 
 impl Beat {
-    /// Returns the effect of the forward key. Outside a lesson, the key plays and pauses.
+    /// Returns the effect of the forward key in this phase of a slide. A step goes from its clip (`Watch`) to its
+    /// takeaway (`Point`), and the last one on to the summary (`Remember`). Outside a lesson, the key plays and pauses.
     pub fn forward(self, playback: &Playback) -> Move {
         let step = if playback.is_lesson() { playback.step() } else { None };
         let Some(step) = step else {
@@ -54,7 +55,7 @@ impl Beat {
             self
         };
         if beat == Self::Watch {
-            // The answer is counted from the start of the clip, so the run has to get there first.
+            // The answer is counted from the start of the clip, so do nothing while the run is still seeking there.
             if playback.seek().is_some_and(|seek| seek.to == step.at_us) {
                 return Move::Show(self);
             }
@@ -64,7 +65,8 @@ impl Beat {
             return Move::Show(Self::Point);
         }
 
-        // The takeaway is shown. If the answers have failed so far, another attempt comes before the next step.
+        // The takeaway is shown. If the answers have failed so far, passing plays the one that the reader must still
+        // see before the next step.
         if playback.owes_attempt() {
             Move::Do(Intent::Answer(GivenAnswer::Pass))
         } else if playback.step_number() + 1 < scenario.steps.len() {

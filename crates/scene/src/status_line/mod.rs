@@ -50,6 +50,7 @@ impl StatusLine {
         if playback.is_asking() {
             return None;
         }
+        // The special cases come first, in order of priority.
         // A step has captions for the events that it `shows`. They apply only while the user has changed nothing.
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
             return Self::from_lesson_step(playback, symptoms);
@@ -75,7 +76,8 @@ impl StatusLine {
             return Some(line);
         }
 
-        // An event is news if it has happened since the step began, or since its control was used.
+        // Otherwise the line is the latest event or the worst symptom. An event is news if it has happened since the
+        // step began, or since its control was used. Outside a lesson, a failure or a recovery stays news for longer.
         let begun_us = playback.step().map_or(0, |step| step.at_us);
         let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
@@ -85,6 +87,7 @@ impl StatusLine {
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
 
+        // Without a symptom, show a hint on what the design needs next, or else the news.
         let Some(symptom) = symptoms.worst() else {
             let shows_hints = !playback.is_lesson() && !playback.mode().is_stage();
             if shows_hints && let Some(hint) = Board::from_run(run).next_step() {
@@ -98,6 +101,7 @@ impl StatusLine {
             return news.map(Self::from_news);
         };
 
+        // Fresh bad news comes before a symptom that is only a warning.
         let outranks_symptom =
             |news: &&Headline| !symptom.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US);
         if let Some(news) = news.filter(outranks_symptom) {
@@ -106,7 +110,7 @@ impl StatusLine {
         if playback.is_lesson() {
             return Some(Self::without_count(symptom, symptoms));
         }
-        // A bad event would only repeat the symptom.
+        // Only good news is shown beside the symptom. Bad news would repeat it.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a symptom of its consumers.
         let beside = if symptom.kind.area() == SymptomArea::Reading {
@@ -275,6 +279,8 @@ impl StatusLine {
         let is_explained = |symptom: &Symptom| is_at_brokers && symptom.kind.as_intended() == Some(bottleneck_symptom);
         // An earlier kind ranks as worse.
         let is_worse = |symptom: &Symptom| symptom.is_fault() && symptom.kind < SymptomKind::LagGrows;
+        // A worse fault takes precedence, unless it merely follows from the brokers' limit. A bottleneck that the
+        // scenario intends is not reported.
         let has_worse = symptoms
             .iter()
             .any(|symptom| is_worse(symptom) && !is_explained(symptom));
@@ -304,15 +310,17 @@ impl StatusLine {
         }
     }
 
+    /// Builds the line for `symptom`, summed up with the others of its kind. `beside` is an event to show next to it.
     fn from_symptom(symptom: &Symptom, symptoms: &Symptoms, beside: Option<&Headline>) -> Self {
         let beside = beside.map(|news| news.text.clone());
         let news = beside.iter().map(|text| format!(" {text}."));
         // This text is for screen readers, so it has no number that changes all the time.
         let problem = match symptom.kind {
-            // This count stays the same once the new leader is elected.
+            // The number of lost records stays the same once the new leader is elected, so it can be read out.
             SymptomKind::RecordsLost => symptoms.summed_up(symptom),
             _ => symptoms.without_count(symptom),
         };
+        // A lag that drains is no longer a problem.
         let prefix = if symptom.kind == SymptomKind::LagDrains {
             ""
         } else {

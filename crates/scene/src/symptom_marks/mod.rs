@@ -145,6 +145,7 @@ impl TopicMarks {
     pub fn new(symptoms: &Symptoms, rows: impl Iterator<Item = u16>) -> Self {
         let marks = rows.filter_map(|index| Some((index, SymptomMark::from_partition(symptoms, index)?)));
         let partitions: ShortMap<u16, SymptomMark> = marks.collect();
+        // The title gets a badge for the worst symptom, unless the badges of the rows already show all of it.
         let is_in_rows = |worst: &Symptom| {
             !worst.is_of_group
                 && !worst.partitions.is_empty()

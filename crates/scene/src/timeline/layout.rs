@@ -45,8 +45,9 @@ pub struct Curves {
     pub max_lag: u64,
 }
 
-/// Computes the throughput and lag curves up to `now`. Throughput is a moving average, because at 20 records per second
-/// a bucket of 50 ms holds one record or none.
+/// Computes the throughput and lag curves up to `now`, on a time axis of length `span`. The points are fractions of
+/// the axes. Throughput is a moving average, because at 20 records per second a bucket of 50 ms holds one record or
+/// none.
 pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     let buckets = history.buckets();
     let bucket_us = history.width_us();
@@ -62,8 +63,10 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     // `nice` rounds up to 1, 2, 5, 10, 20 …, so that the scales seldom change.
     let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
     let lags = buckets[..complete_buckets].iter().map(|b: &Bucket| b.lag);
+    // The scale is at least 10, so that a lag of a few records does not fill the chart.
     let max_lag = nice(lags.max().unwrap_or(0)).max(10);
 
+    // A bucket is plotted at its end.
     let x = |index: usize| position((index as u64 + 1) * bucket_us, span);
     let scaled = |value: u64, max: u64| if max == 0 { 0.0 } else { value as f64 / max as f64 };
     Curves {
@@ -142,6 +145,7 @@ pub const ROWS: usize = 2;
 /// Places the marks on an axis of `width` pixels: with labels if there is space, and else as symbols. Marks that would
 /// overlap share a symbol, but symptoms and faults always have their own.
 pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
+    // `free` is the x from which each row is still empty.
     let mut rows = Rows {
         placed: Vec::new(),
         free: [f64::NEG_INFINITY; ROWS],
@@ -162,7 +166,8 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
             continue;
         };
 
-        // The row of the next mark is not known yet, so a label may only reach it if the other row is free.
+        // Decide whether the mark gets a label. It must not take the place of the next mark, so that one must be far
+        // enough away, or able to use the other row. A symptom gets its label anyway.
         let other_is_free = (0..ROWS).any(|other| other != spot.row && rows.free[other] <= left);
         let next_x = marks[index + 1..]
             .iter()
@@ -214,9 +219,10 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for a symptom's marker by removing or cutting another marker's label, or by replacing that marker.
-    /// If other symptoms occupy both rows, the new symbol moves to their right, but its stem stays. Returns `None` if
-    /// the same symptom or a simultaneous fault is already there, and moves that marker to the end of `placed`.
+    /// Finds a spot for a symptom's marker, whose symbol should begin at `left`. If no row is free, an ordinary marker
+    /// loses its label or its place. If other symptoms occupy both rows, the new symbol moves to their right.
+    ///
+    /// Returns `None` if the marker is to be merged into an equal symptom or a simultaneous fault.
     fn spot_for_symptom(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
         if let Some(row) = self.free_row(left) {
             return Some(Spot { row, left, more: 0 });
@@ -251,7 +257,7 @@ impl Rows {
             });
         }
 
-        // The caller counts a marker without a spot towards the last one in `placed`.
+        // Merge with an equal marker. It moves to the end of `placed`, because the caller merges into the last one.
         let is_same = |index: &&usize| {
             let last = &self.placed[**index];
             last.mark.label == mark.label || is_at_once(&last.mark, mark)

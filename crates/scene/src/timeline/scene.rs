@@ -51,6 +51,7 @@ impl TimelineScene {
         let span_us = playback.span();
         let history = playback.history(Side::Left).unwrap_or(&run.projections().history);
         let furthest = playback.furthest();
+        // Event ids start at 1, so the count is the id of the last event.
         let last_event = focus.trace().get(focus.trace().count());
 
         // The history has marks only up to the furthest moment reached. Later actions get theirs from the plan.
@@ -73,6 +74,7 @@ impl TimelineScene {
 
         let curves_of = |history, run: &Run| {
             let mut curves = layout::curves(history, furthest, span_us);
+            // No record waits for a group that has never had a consumer.
             if run.focus().is_unused_group() {
                 curves.lag.clear();
             }

@@ -99,7 +99,7 @@ impl Sheet<'_> {
     /// Returns the width of a cell in a strip that fills `rect`. It has space for the offset `end`, and with
     /// `shows_keys` for the names of the keys, if enough such cells fit.
     pub(crate) fn cell_width(&self, rect: Rect, end: Offset, shows_keys: bool) -> f64 {
-        // Without text, the width follows from the height, as long as `MIN_CELLS` cells fit.
+        // Without text, the width follows from the strip's height, as long as `MIN_CELLS` cells fit.
         let plain = (CELL_ASPECT * rect.h + CELL_EXTRA.min(0.7 * rect.h))
             .min(rect.w / MIN_CELLS)
             .max(MIN_CELL_WIDTH);
@@ -118,7 +118,7 @@ impl Sheet<'_> {
             }
         }
 
-        // What identifies a record is worth having fewer cells.
+        // Text that identifies a record may widen the cells further, until only `MIN_NAMED_CELLS` fit.
         let fits = |wanted: f64| wanted * MIN_NAMED_CELLS <= rect.w;
         let name_width = width_for(self.longest_key);
         if shows_keys && fits(name_width) {
@@ -132,8 +132,8 @@ impl Sheet<'_> {
         width
     }
 
-    /// Writes the lag of the strip `part` on its backlog, which begins at `cursor`, or else left of it. Returns `false` if
-    /// the backlog is a few cells, which can be counted.
+    /// Labels the backlog of the strip `part`, which begins at `cursor`, with its size `waiting`. Returns `false` if
+    /// it has not: a backlog of a few cells can be counted, and gets no label.
     pub(crate) fn count_backlog(&mut self, part: &str, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
         let left = strip.border(cursor);
         let right = strip.end();

@@ -52,6 +52,7 @@ impl StoredRecord {
             strip_offset: offset,
             key: record.key,
             sent_us: entry.batch.sent_us(index),
+            // Only a record that a consumer has forwarded has these headers, which describe its retries.
             is_forwarded: !entry.batch.headers().is_empty(),
         })
     }
@@ -95,6 +96,7 @@ impl<'a> LogPicture<'a> {
             log,
             strip,
             end: log.end(),
+            // Each offset of the strip is the same offset in the log.
             own_offset: &Some,
             symptom: None,
             shows_keys: true,
@@ -134,13 +136,15 @@ impl Sheet<'_> {
         #[cfg(test)]
         self.drawing.logs.push(super::tests::DrawnLog::new(picture));
 
+        // The background: a lane that ends in a free slot for the next record.
         let slot = picture.next_slot();
-        let mut ground = open_lane(strip.rect, slot, picture.symptom);
+        let mut background = open_lane(strip.rect, slot, picture.symptom);
         if strip.has_more && log.records() > 0 {
-            ground.push(more_records(strip));
+            background.push(more_records(strip));
         }
-        self.layer(id, ground);
+        self.layer(id, background);
 
+        // The records: a cell for each or, if the strip is zoomed out too far, a band of coloured stripes.
         let shapes = if strip.has_cells() {
             self.cells(picture)
         } else {
@@ -163,6 +167,7 @@ impl Sheet<'_> {
             [vec![records], draw_tiles(last.iter())].concat(),
         );
         self.named_records(picture);
+        // Labels should not cover the records.
         self.keep_clear(Rect {
             w: slot.x - strip.rect.x,
             ..strip.rect
@@ -176,7 +181,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws a cell for each record. Those that are named get a tile in front of the layers.
+    /// Returns the shapes of a cell for each record. A named record is left out, and added to the drawing as a tile of
+    /// its own, which lies in front of the layers.
     fn cells(&mut self, picture: &LogPicture) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for (offset, rect) in picture.strip.records(picture.end) {
@@ -203,13 +209,14 @@ impl Sheet<'_> {
                     continue;
                 }
             }
+            // An ordinary cell has no name and no highlight frame.
             tile.title = None;
             shapes.push(Shape::group(offset, Placement::Layout, tile.shapes()));
         }
         shapes
     }
 
-    /// Gives the named records a tile of the full size if they have no such cell in view.
+    /// Adds a full-size tile for each named record that has scrolled out of view, or lies in a zoomed-out strip.
     fn named_records(&mut self, picture: &LogPicture) {
         if !picture.shows_names {
             return;
@@ -223,8 +230,8 @@ impl Sheet<'_> {
         sort(&mut offsets);
         let out_of_view = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
 
-        // Of the records that are out of view, only the newest stay at the left edge. Each tile moves right of the one
-        // before it.
+        // The records that are out of view come first, and only the newest `MAX_DOCKED` of them stay at the left edge.
+        // So that tiles do not overlap, each starts at `free_x` at the earliest.
         let mut free_x = f64::NEG_INFINITY;
         for &offset in &offsets[out_of_view.saturating_sub(MAX_DOCKED)..] {
             let Some(record) = picture.record_at(offset) else {
@@ -270,12 +277,14 @@ impl Sheet<'_> {
 
     /// Creates the tile of a record in its cell `rect`, with the look and the texts that `picture` asks for.
     fn stored_tile(&self, picture: &LogPicture, record: &StoredRecord, rect: Rect) -> Tile {
-        // A record that is sent without a key can get one in a later topic.
+        let (subject, _) = record.id;
+        // A record that was sent without a key can get one in a later topic. So start with its subject's letters, which
+        // `with_key` removes if the record has no key in this log.
         let tile = Tile {
-            mark: self.shown.palette.mark(record.id.0),
+            mark: self.shown.palette.mark(subject),
             ..self.tile(record.id, record.instance(picture.instance), rect)
         };
-        let mut tile = self.with_key(tile, record.id.0, picture.shows_keys && record.key.is_some());
+        let mut tile = self.with_key(tile, subject, picture.shows_keys && record.key.is_some());
         if let Some(text) = (picture.text)(record) {
             tile = tile.with_text(&text);
         }
@@ -305,13 +314,15 @@ impl Sheet<'_> {
     /// Labels `tile` with the name of its key if `shows_key`. If the names do not fit, it gets the initial of a key
     /// that the picture lists, or no text. The tile is never dimmed, because a pale tile is one that was read.
     fn with_key(&self, tile: Tile, subject: KeyId, shows_key: bool) -> Tile {
-        let mut tile = tile.quiet_if(false);
+        let is_dimmed = false;
+        let mut tile = tile.quiet_if(is_dimmed);
         let letters = take(&mut tile.mark.letters);
         if !shows_key || letters.is_empty() {
             return tile;
         }
 
         let name = self.shown.palette.text(subject);
+        // The palette may have given the key arbitrary letters. Only real initials are shown.
         let is_initial = name
             .get(..letters.len())
             .is_some_and(|start| start.eq_ignore_ascii_case(&letters));
@@ -325,8 +336,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Draws the records as stripes in the colours of their keys. Those that are read lie under a veil, whose edge can move
-    /// while the stripes stay as they are.
+    /// Draws the records as stripes in the colours of their keys. Those that are read lie under a translucent overlay
+    /// (a veil), whose edge can move while the stripes stay as they are.
     fn band(&self, picture: &LogPicture) -> Vec<Shape> {
         let mut stripes: Vec<(Ink, Rect)> = Vec::new();
         let mut veils: Vec<Rect> = Vec::new();
@@ -347,7 +358,8 @@ impl Sheet<'_> {
             }
 
             let Some(record) = record else { continue };
-            // The cursor can be in the middle of a stripe.
+            // `rect` can stand for several records, and the cursor can be among them. So the veil covers only the share
+            // of its leading records that are pale.
             let is_pale = |index_in_stripe: &Offset| {
                 let look = (picture.look)(&StoredRecord {
                     offset: record.offset + index_in_stripe,

@@ -70,7 +70,8 @@ impl ProducerCard {
         };
         let own_name = producer_names(focus).or_else(|| sheet.run.scenario().producer_name.clone());
         // A card with a name of its own shows the role below it, if it is high enough for two lines.
-        let note = (own_name.is_some() && height >= Self::height(sheet.font, true)).then_some(role);
+        let has_two_lines = true;
+        let note = (own_name.is_some() && height >= Self::height(sheet.font, has_two_lines)).then_some(role);
         let mut card = Self::with_lines(sheet, corner, height, own_name.as_deref().unwrap_or(role), note);
         card.is_down = sheet
             .shown
@@ -112,9 +113,11 @@ impl ProducerCard {
         let Self { rect, font, .. } = *self;
         let mut shapes = symbols::card(rect, self.is_down, symptom);
         let name = text_at(0.0, 0.0, font, &self.name).strong();
+        // Positions are in multiples of the font size. The comparison has one pixel of tolerance.
         let is_narrow = name.width() + Self::MARGIN_EMS * font > rect.w + 1.0;
         // Without room for the symbol beside the name, a card that is two lines high has it on top.
-        if is_narrow && rect.h >= Self::height(font, true) {
+        let has_two_lines = true;
+        if is_narrow && rect.h >= Self::height(font, has_two_lines) {
             shapes.extend(self.upright_content());
             return shapes;
         }
@@ -124,6 +127,7 @@ impl ProducerCard {
         shapes.extend(symbols::producer(symbol, 0.6 * font, Ink::Soft));
         let left = rect.x + 2.2 * font;
         let line = |y: f64, text: &str| text_at(left, y, font, text);
+        // With a note, the name moves up and the note lies as far below the middle.
         let rise = if self.note.is_some() { 0.65 * font } else { 0.0 };
         shapes.push(Ink::Text.text(line(y - rise, &self.name).strong().fit(rect.right() - left)));
         shapes.extend(self.note.as_ref().map(|note| Ink::Soft.text(line(y + rise, note))));
@@ -135,6 +139,7 @@ impl ProducerCard {
         let Self { rect, font, .. } = *self;
         let x = rect.centre().x;
         let mut shapes = Vec::new();
+        // Stack the lines from the bottom up, each 1.2 ems high. The symbol is centred in the space that remains.
         let mut bottom = rect.bottom() - 0.2 * font;
         for (text, ink) in [(self.note.as_ref(), Ink::Soft), (Some(&self.name), Ink::Text)] {
             let label = text.map(|text| text_at(x, bottom - 0.6 * font, font, text).middle());
@@ -196,8 +201,8 @@ impl Sheet<'_> {
         path.add_lines(&corners.map(|(x, y)| (top.x + x * size, top.y + y * size)));
     }
 
-    /// Draws the records that are stuck in the producers, as a pile on the ribbon that runs through `tier` and ends above
-    /// `slot`. It has the scale of `strip`, as far as it fits.
+    /// Draws the records that are stuck in the producers as a pile, with their count. `tier` is the area in which the
+    /// ribbon runs, until it ends above `slot`. The pile has the scale of `strip`, as far as it fits.
     pub(crate) fn stuck_records(&mut self, id: &str, tier: Rect, strip: &Strip, slot: Rect, records: StuckRecords) {
         let StuckRecords {
             count: stuck,
@@ -223,8 +228,8 @@ impl Sheet<'_> {
         self.layer(format!("{id}-stuck"), shapes);
 
         let count = grouped(stuck);
-        // A bare "12 wait" would read as the lag of the strip below. On a phone, the pile soon leaves no room for the
-        // longer text, which would then be gone before anyone has read it.
+        // The texts say where the records wait, so that the count is not taken for the lag of the strip below. A phone
+        // gets only the short one: the growing pile would push the long one out before anyone has read it.
         let short = format!("{count} buffered");
         let long = format!("{count} in the producer");
         let texts = [if self.is_narrow() { short.clone() } else { long }, short];

@@ -39,7 +39,8 @@ impl Sheet<'_> {
         Pitch { record, ..cells }
     }
 
-    /// Moves the pitch of `part` one step towards its goal, and returns it: `FULL` if it is not zoomed out.
+    /// Moves the pitch (pixels per record) of the strips with the id `part` one step towards its goal, and returns it.
+    /// `FULL` (infinity) means that they are not zoomed out, and have the pitch `cells`.
     fn zoomed(&mut self, part: u64, cells: Pitch, contents: &[StripContent], forecast: Option<LogLoad>) -> f64 {
         // Strips that share a part take only one step in a drawing.
         if self.state.has_used(part, "pitch") {
@@ -56,11 +57,13 @@ impl Sheet<'_> {
             Some(ms) if !self.style.is_at_rest => ms,
             _ => f64::INFINITY,
         };
+        // `value` returns the pitch that the last drawing has kept, or else its last argument.
         let pitch = self.state.value(part, "pitch", if all_fit { FULL } else { goal });
         if *pitch == FULL && all_fit {
             return FULL;
         }
 
+        // The pitch doubles or halves at most once in `HALVING_MS`.
         let current = pitch.min(cells.cell);
         let max_factor = (step_ms / HALVING_MS).exp2();
         let next = goal.min(current * max_factor).max(current / max_factor);
@@ -87,7 +90,8 @@ impl Sheet<'_> {
                 .saturating_sub(log.cursor.unwrap_or(u64::MAX).max(log.offsets.start))
         };
 
-        // The largest pitches at which the backlog is in view, and at which the strip scrolls slowly enough.
+        // The largest pitches at which the backlog is in view, and at which the strip scrolls slowly enough. With a
+        // forecast, the scrolling is limited by its mean rate instead, in `planned`.
         let backlog_limit = pitch_to_show(contents.iter().map(backlog).max().unwrap_or(0));
         let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
         let scroll_limit = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
@@ -102,6 +106,7 @@ impl Sheet<'_> {
         let fits = |pitch: f64| pitch.min(cells.cell) <= backlog_limit.min(scroll_limit);
         let initial = if fits(planned) { planned } else { wanted };
 
+        // `state.value` returns what the last drawing has kept under that name, or else its last argument.
         let has_new_plan = std::mem::replace(self.state.value(part, "planned", planned), planned) != planned;
         let goal = *self.state.value(part, "goal", initial);
         let has_space = forecast.is_none() && wanted >= (ZOOM_IN_FACTOR * goal).min(cells.cell);

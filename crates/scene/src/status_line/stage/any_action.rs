@@ -21,13 +21,15 @@ enum ActionResult {
 }
 
 impl ActionClaim {
-    /// Returns `None` if the action names a topic or a group that does not exist.
+    /// Describes the user's last action, and whether it was executed, was refused or had no effect. Returns `None` if
+    /// the action names a topic or a group that does not exist.
     pub(super) fn new(after: &Aftermath) -> Option<Self> {
         let Aftermath { focus, action, .. } = *after;
         let labels = Labels {
             names: focus.names(),
             topic: focus.topic_id(),
         };
+        // The last command that was not carried out counts only if it belongs to this action.
         let failed = focus.last_not_done();
         let failed = failed.filter(|failed| failed.at_us >= action.at_us && action.commands.contains(&failed.command));
         Some(Self {

@@ -38,9 +38,10 @@ impl ConsumerClaim {
         let assignment_sizes = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
         let has_joined = more == 1 && !is_rebalancing && assignment_sizes.len() == usize::from(all);
         let partitions: usize = assignment_sizes.iter().sum();
+        let had_consumer_for_each = (1..=usize::from(before)).contains(&partitions);
         if has_joined && !assignment_sizes.contains(&0) {
             Self::Shares
-        } else if has_joined && (1..=usize::from(before)).contains(&partitions) {
+        } else if has_joined && had_consumer_for_each {
             Self::Idles
         } else {
             Self::Added { more, all }
@@ -49,6 +50,7 @@ impl ConsumerClaim {
 }
 
 impl Claim for ConsumerClaim {
+    /// Returns the tone and the headline after consumers were added or removed.
     fn words(&self) -> (HeadlineTone, String) {
         let consumers = |count: u8| match count {
             1 => "A consumer is".to_owned(),

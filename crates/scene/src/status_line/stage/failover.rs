@@ -45,7 +45,8 @@ enum Consequence {
 }
 
 impl OutageClaim {
-    /// Returns `None` while the broker runs, as during a clean shutdown.
+    /// Describes what `fault` has done to `broker`, and what has followed from it. Returns `None` while the broker
+    /// still runs, as during a clean shutdown.
     pub(super) fn new(after: &Aftermath, broker: BrokerId, fault: ProcessFault) -> Option<Self> {
         if after.focus.is_running(broker.into()) {
             return None;
@@ -99,7 +100,7 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     }
 
     let has_led = |row: &&PartitionView| after.action.before.leaders.get(usize::from(row.index)) == Some(&Some(broker));
-    // A partition without a leader is the worse news.
+    // Of the partitions that the broker led, prefer one without a leader, which is the worse news.
     let led = view
         .partitions
         .iter()
@@ -125,6 +126,7 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
 }
 
 impl Claim for OutageClaim {
+    /// Returns the tone and the headline for a broker's outage and its worst consequence.
     fn words(&self) -> (HeadlineTone, String) {
         let cause = format!("Broker {} {}", self.number, self.verb);
         match self.consequence {
@@ -178,7 +180,8 @@ enum Progress {
 }
 
 impl RestartClaim {
-    /// Returns `None` unless the action has started a broker that runs.
+    /// Describes the brokers that have made the least progress among those that the action has started. Returns `None`
+    /// if none of the started brokers runs.
     pub(super) fn new(after: &Aftermath) -> Option<Self> {
         let view = after.focus.view();
         let is_started = |broker: &&BrokerView| {
@@ -228,8 +231,10 @@ fn has_missed_records(after: &Aftermath, partition: &PartitionView, broker: Brok
 }
 
 impl Claim for RestartClaim {
+    /// Returns the tone and the headline that says how far the restarted brokers have got.
     fn words(&self) -> (HeadlineTone, String) {
-        // `numbers` has the slowest of the started brokers. Unless a pair is named, only the first one is.
+        // `numbers` has the ids of the slowest brokers, and is never empty. Two are named together if they are starting
+        // or in sync. In any other case, only the first is named.
         if let [first, second] = self.numbers[..] {
             let both = format!("Brokers {first} and {second}");
             match self.progress {

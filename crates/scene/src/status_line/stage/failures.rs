@@ -46,12 +46,14 @@ pub(super) enum FailureClaim {
 }
 
 impl FailureClaim {
-    /// Returns `None` until a record fails, unless the action has sent one that will.
+    /// Describes what has become of a poison pill since the action. Returns `None` until a record fails, unless the
+    /// action has sent one that will.
     pub(super) fn poison_pill(after: &Aftermath) -> Option<Self> {
         let since = &after.action.since;
         if since.pill.is_none() {
+            // `split` separates a command from the name of its topic.
             let mut commands = after.action.commands.iter();
-            let has_sent = commands.any(|command| matches!(command.split().1, Command::Send { .. }));
+            let has_sent = commands.any(|command| matches!(command.split(), (_, Command::Send { .. })));
             return has_sent.then_some(Self::PillSent);
         }
 
@@ -68,7 +70,8 @@ impl FailureClaim {
         })
     }
 
-    /// Returns `None` unless the redeployment with these `fields` has chosen retry topics.
+    /// Describes a redeployment of the consumers with retry topics, and whether these have moved a poison pill out of
+    /// the way. `fields` are the changed settings, as names and values. Returns `None` unless they choose retry topics.
     pub(super) fn retry_topics(after: &Aftermath, fields: &Fields) -> Option<Self> {
         let focus = after.focus;
         let application = &focus.desired_setup(focus.group).groups[focus.group].application;
@@ -130,6 +133,7 @@ fn unblocked(after: &Aftermath) -> Option<u16> {
 
 // A record that moves is in the present tense, because its tile is still on its way when the log has it.
 impl Claim for FailureClaim {
+    /// Returns the tone and the headline for a poison pill, or for the fix or the redrive that follows it.
     fn words(&self) -> (HeadlineTone, String) {
         let (tone, text): (HeadlineTone, &str) = match *self {
             Self::PillSent => (Warn, "A poison pill was sent: a record that always fails"),

@@ -55,7 +55,8 @@ impl KeyClaim {
         Some(Self { key, state })
     }
 
-    /// Returns `None` unless the workload has a hot key.
+    /// Describes how far a new hot key has got: it is configured, fills a partition, or overloads a consumer. Returns
+    /// `None` unless the workload has a hot key.
     pub(super) fn hot_key(after: &Aftermath) -> Option<Self> {
         let KeyDistribution::Hot { percent } = after.focus.distribution() else {
             return None;
@@ -65,7 +66,8 @@ impl KeyClaim {
             return None;
         }
         let since = &after.action.since;
-        // Find the partition that has got more than half of all records since the action, counting only the hot key's.
+        // `plain` counts the hot key's unsalted records since the action, by partition. Find the partition in which
+        // they make up more than half of all sent records. With only a few records, that could be chance.
         let mut key_records = since.plain.iter();
         let majority = key_records.find(|(_, records)| **records >= MIN_RECORDS && 2 * **records > since.sent);
         let Some((&partition, &records)) = majority else {
@@ -76,6 +78,7 @@ impl KeyClaim {
         // The key is to blame for a lag only if it alone is too much for the consumer, and there is no other fault.
         let is_cause =
             overloads_owner(after.focus, partition, records as f64 / seconds) && !is_held_up(after, partition);
+        // A lag that grows right after the action has begun to grow for another reason.
         if is_cause && seconds >= MIN_SECONDS && after.has(partition, SymptomKind::LagGrows) {
             Self::new(after, KeyState::Overloads { partition })
         } else {
@@ -93,7 +96,7 @@ impl KeyClaim {
 
     /// Returns how far a new salt has spread the key, or `None` if the salt is not in effect.
     pub(super) fn salt(after: &Aftermath) -> Option<Self> {
-        // The engine refuses a rule with too many keys.
+        // The action may have failed, because the engine refuses a salt that makes too many keys.
         if !matches!(after.focus.key_rule(), KeyRule::Salt { .. }) {
             return None;
         }
@@ -102,6 +105,7 @@ impl KeyClaim {
         if partitions < 2 {
             return Self::new(after, KeyState::Salted);
         }
+        // The partition that the key had overloaded, if any, and how far it has recovered.
         let hot = after
             .action
             .before
@@ -142,6 +146,7 @@ fn recovery(after: &Aftermath, partition: u16) -> Recovery {
 }
 
 impl Claim for KeyClaim {
+    /// Returns the tone and the headline for a hot key or its salt.
     fn words(&self) -> (HeadlineTone, String) {
         let key = &self.key;
         match self.state {

@@ -50,7 +50,8 @@ struct Aftermath<'a> {
 }
 
 impl StatusLine {
-    /// Builds the headline of the stage. `None` unless the last thing that was done is an action of the user.
+    /// Builds the headline of the stage: a statement (claim) on what the user's last action has led to, with badges for
+    /// other faults. `None` unless the last thing that was done is an action of the user.
     pub(super) fn from_last_action(run: &Run, symptoms: &Symptoms) -> Option<Self> {
         let after = Aftermath {
             run,
@@ -106,6 +107,7 @@ impl Aftermath<'_> {
                 ProcessFault::Start => Box::new(RestartClaim::new(self)?),
                 _ => Box::new(OutageClaim::new(self, BrokerId(broker), fault)?),
             },
+            // Without rules, no record fails any more: the bug is fixed.
             Command::Poison(rules) if rules.is_empty() => Box::new(FailureClaim::fix(self)),
             Command::Poison(_) => Box::new(FailureClaim::poison_pill(self)?),
             Command::RedeployConsumers(fields) => Box::new(FailureClaim::retry_topics(self, fields)?),

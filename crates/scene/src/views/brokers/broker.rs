@@ -97,13 +97,13 @@ impl BrokerLook {
             return;
         }
 
-        // The countdown could reveal the answer to an open question.
         let session = Session::of(broker, &sheet.shown.view, sheet.focus);
+        // The countdown could reveal the answer to an open question of a lesson.
         let has_open_question = sheet.style.is_simplified && sheet.style.hides_results;
         let shows_countdown =
             session.state == SessionState::Expiring && sheet.style.details.has(Detail::Countdown) && !has_open_question;
         let mut shapes = if shows_countdown {
-            // The ring has the same size as that of `symbols::session`.
+            // The factor gives the ring the same size as that of `symbols::session`.
             symbols::ring(centre, 0.87 * radius, session.left, Ink::Bad).to_vec()
         } else {
             symbols::session(centre, radius, session.left, session.state, None)
@@ -115,6 +115,7 @@ impl BrokerLook {
                     .strong()
                     .middle()
             };
+            // The unit is left out if it does not fit into the ring.
             let label = label(format!("{seconds} s")).or(label(seconds.to_string()), 1.5 * radius);
             shapes.push(Ink::Bad.text(label));
         }
@@ -138,11 +139,13 @@ pub(super) fn add_hotspot(sheet: &mut Sheet, broker: &BrokerView, all: Rect, hea
 /// Draws badges for a broker's other roles, coordinator and active controller, leftwards from `right`. The labels are
 /// abbreviated if they need more than `width`.
 pub(super) fn role_badges(sheet: &Sheet, broker: &BrokerView, right: Point, width: f64) -> Vec<Shape> {
+    // This detail shows which nodes are controllers and coordinators.
     if !sheet.style.details.has(Detail::Offices) {
         return Vec::new();
     }
 
     let is_controller = broker.controller.is_some() && broker.controller == sheet.shown.view.active_controller;
+    // Builds the badges from two texts. The coordinator's is outlined, and the controller's is filled.
     let badges = |[coordinator, controller]: [&str; 2]| {
         let badge = |text: &str, is_filled| Badge {
             is_filled,

@@ -16,6 +16,7 @@ use partitura_lesson::Detail;
 pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
     let number = consumer.node.number();
     let symptoms = sheet.shown.marked_symptoms();
+    // A consumer without a symptom of its own shows a fault of its whole group.
     let group_fault = symptoms
         .iter()
         .find(|symptom| symptom.is_of_group && symptom.is_fault());

@@ -17,7 +17,7 @@ const LOST_HEARTBEAT_REACH: f64 = 0.4;
 const TWO_LINES_EMS: f64 = 2.7;
 const BADGE_GAP: f64 = 4.0;
 
-/// Draws the wire from a broker to the controller, and returns the heartbeat on it, which is `width` pixels wide. Its
+/// Draws the wire from a broker to the controller, and returns the latest heartbeat on it, `width` pixels wide. Its
 /// real latency of milliseconds is too short to see, so it is drawn in flight until the next one is due.
 pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Course], width: f64) -> Option<Shape> {
     let wire = Rc::new(Route::along(courses));
@@ -35,6 +35,7 @@ pub(super) fn draw_wire(sheet: &mut Sheet, broker: &BrokerView, courses: &[Cours
     }
     sheet.layer(format!("wire-{}", broker.id.0), shapes);
 
+    // The newest heartbeat is first.
     let sent_us = *broker.heartbeats_us.first()?;
     // The heartbeat has arrived if the controller last heard from the broker after it was sent.
     let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
@@ -129,6 +130,7 @@ pub(super) fn draw_lost_quorum(sheet: &mut Sheet, left: Point, width: f64) {
 /// if that fits into `width`.
 pub(super) fn draw_dedicated(sheet: &mut Sheet, right: Point, width: f64) {
     let view = &sheet.shown.view;
+    // Reversed, because the badges are placed from right to left.
     let dedicated = || {
         view.controllers
             .iter()

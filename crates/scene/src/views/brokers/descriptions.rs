@@ -19,7 +19,8 @@ use tiny_sort::stable::sort;
 /// The shortest queueing delay of a broker's writes that its description mentions.
 const QUEUE_TO_SAY_US: Micros = 50_000;
 
-/// Describes the picture with these `rows`. `rolling` is a sentence on a rolling restart.
+/// Adds the picture's text description, if one is wanted. `rows` are the partitions that are drawn, and `rolling` is a
+/// sentence on a rolling restart.
 pub(super) fn describe(sheet: &mut Sheet, rows: &[PartitionRow], rolling: Option<String>, has_consumers: bool) {
     if !sheet.request.wants_description {
         return;
@@ -92,6 +93,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         .unwrap_or_default();
 
     let facts = [
+        // The state is mentioned only if it is worth a notice.
         status.notice().map(|_| status.broker_text(broker)),
         Some(format!(
             "leads {} of this topic",
@@ -210,6 +212,7 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
         text += " No consumer owns it now.";
     }
 
+    // From `diverges_at` on, the replica's records differ from the leader's.
     if replica.diverges_at < replica.log_end {
         text += &format!(
             " The leader does not have the last {}.",

@@ -11,8 +11,8 @@ const BAR_INSET: f64 = 12.0;
 const MAX_STROKE: f64 = 4.0;
 const FILL_OPACITY: f64 = 0.16;
 
-/// Draws the outline at a distance of `margin` around the `cells` of the in-sync replicas. The cells lie in a row or in
-/// a column.
+/// Draws an outline at a distance of `margin` around those `cells` whose broker is in the ISR. The cells lie in a row
+/// or in a column. Returns `None` if nothing is drawn.
 pub(super) fn draw(
     sheet: &mut Sheet,
     partition: &PartitionView,
@@ -24,7 +24,7 @@ pub(super) fn draw(
         return None;
     }
 
-    // Neighbouring members share one box.
+    // Each run of neighbouring members shares one box.
     let is_member = |(broker, _): &(BrokerId, Rect)| partition.isr.contains(broker);
     let runs = cells
         .chunk_by(|a, b| is_member(a) == is_member(b))
@@ -54,12 +54,12 @@ pub(super) fn draw(
         union.add_box(bar, 0.0);
     }
 
-    // A fill in the background colour hides the edges inside the union.
     let (ink, texts) = if partition.under_min_isr {
         (Ink::Bad, ["ISR: too few in sync", "ISR: too few"])
     } else {
         (Ink::Ok, ["ISR: in sync", "ISR"])
     };
+    // The boxes and the bar overlap. A fill in the background colour hides the strokes inside their union.
     let shapes = vec![
         ink.stroke(margin.clamp(2.0, MAX_STROKE)).path(union.clone()),
         Ink::Panel.fill().path(union.clone()),
@@ -69,7 +69,7 @@ pub(super) fn draw(
     if has_label {
         // The label sits on the lower or the upper edge, wherever no other text is.
         let mut variants = Vec::new();
-        // In a narrow margin, a label on the edge itself would cover the records.
+        // In a narrow margin, a label on the lower edge would cover the records. It moves down if there is space.
         let space_below = sheet.size.1 - sheet.font - bottom;
         let bottom = bottom + (0.5 * sheet.font - margin).min(space_below).max(0.0);
         for text in texts {

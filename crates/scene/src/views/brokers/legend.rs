@@ -11,8 +11,10 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let centre = SAMPLE.centre();
     let tile = |look| sample_tile("", look).numbered(41).shapes();
     let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, centre.y)).to_vec();
+    let is_on_leader = true;
     let waiting = Stack::with_side(around(centre, 36.0, 24.0), 6.0).squares(20);
 
+    // An entry is a sample shape and its meaning. The numbers only size the samples.
     let always = [
         (
             vec![symbols::crown(centre, 24.0, CrownState::Active)],
@@ -54,7 +56,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Watermark,
-            vec![symbols::watermark(centre.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(centre.x, (4.0, 32.0), is_on_leader)],
             "The high watermark (HW): everything to its left is committed.",
         ),
         (

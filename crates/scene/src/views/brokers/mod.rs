@@ -26,7 +26,8 @@ use partition::RowCandidates;
 /// Pixels per second.
 const DOT_SPEED: f64 = 240.0;
 
-/// Draws the stack for a single or an opened partition, and else the grid.
+/// Draws the view *Brokers*. A single partition, or one that the user has opened, is drawn as a stack of its replicas.
+/// Otherwise the picture is a grid of partitions and brokers.
 pub(super) fn draw(sheet: &mut Sheet) {
     let view = &*sheet.shown.view;
     if view.brokers.is_empty() {

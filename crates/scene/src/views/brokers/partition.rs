@@ -55,8 +55,8 @@ pub(super) struct RowCandidates<'v> {
 }
 
 impl<'v> RowCandidates<'v> {
-    /// Collects the candidates for a row: all partitions, or only the highlighted ones in a close-up that highlights
-    /// some.
+    /// Collects the partitions that may get a row. Usually these are all. In a close-up they are those that the lesson
+    /// step highlights, if any.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
         let shown = sheet.shown;
         // Pinned partitions get a row before all others. These include all that a step highlights, so that its rows are
@@ -71,7 +71,7 @@ impl<'v> RowCandidates<'v> {
         pinned.extend(sheet.style.pinned_partition.map(Target::Partition));
 
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
-        let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
+        let is_pinned = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
         // The user can open one partition to see its replicas, and it is then the only candidate. A beginner's picture
         // does not offer that.
         let opened = if sheet.style.is_simplified {
@@ -82,9 +82,10 @@ impl<'v> RowCandidates<'v> {
         let opened = opened.and_then(|index| shown.view.partitions.get(usize::from(index)));
         if let Some(partition) = opened {
             partitions = vec![partition];
-        } else if sheet.style.details.is_close_up() && partitions.iter().any(is_marked) {
-            partitions.retain(is_marked);
+        } else if sheet.style.details.is_close_up() && partitions.iter().any(is_pinned) {
+            partitions.retain(is_pinned);
         }
+        // The user's selection is pinned only now, so that it does not change the candidates of a close-up.
         pinned.extend(sheet.request.choices.selected);
         Self {
             partitions,
@@ -97,7 +98,8 @@ impl<'v> RowCandidates<'v> {
         self.partitions.len()
     }
 
-    /// Splits the partitions into up to `rows` rows and the other partitions, the worst first.
+    /// Returns `rows` rows, and the partitions that get none. If not all fit, they are sorted with the pinned and the
+    /// worst first, and the page that the user has turned to gets the rows.
     pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<PartitionRow<'v>>, Vec<&'v PartitionView>) {
         let mut others = self.partitions;
         let symptoms = sheet.shown.marked_symptoms();
@@ -112,7 +114,8 @@ impl<'v> RowCandidates<'v> {
             page_start = (page * rows).min(others.len() - rows);
         }
 
-        // The ledger reads the logs, which is slow with many partitions.
+        // The ledger reads the logs, which is slow with many partitions. So its counts are used only after a loss, or
+        // in a beginner's picture.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         let needs_counts = has_losses || sheet.style.is_simplified;
         let ledgers = LazyCell::new(|| sheet.focus.ledger_by_partition());

@@ -52,7 +52,7 @@ impl<'v> Replica<'v> {
         let longest = views.clone().map(|view| view.log_end).max().unwrap_or(0);
         // An old leader can have a longer log than the leader, but no follower will ever fetch those records.
         let leader = views.clone().find(|view| Some(view.broker) == row.partition.leader);
-        let end = leader.map_or(longest, |leader| leader.log_end);
+        let target_end = leader.map_or(longest, |leader| leader.log_end);
         let replica = |view: &'v ReplicaView| {
             let broker = cluster.brokers.iter().find(|broker| broker.id == view.broker)?;
             Some(Self {
@@ -60,10 +60,11 @@ impl<'v> Replica<'v> {
                 broker,
                 role: Role::of(view, row.partition, broker, cluster),
                 log: sheet.focus.world().replica_at(view.broker, row.id)?.log(),
-                behind: end.saturating_sub(view.log_end),
+                behind: target_end.saturating_sub(view.log_end),
             })
         };
         let mut replicas: Vec<Self> = views.filter_map(replica).collect();
+        // `false` sorts first.
         sort_by_key(&mut replicas, |replica| Some(replica.broker.id) != row.partition.leader);
         replicas
     }
@@ -89,7 +90,7 @@ impl<'v> Replica<'v> {
         let shortest_end = running
             .map(|replica| replica.view.log_end.min(replica.view.diverges_at))
             .min();
-        // The shortest log keeps its last record in view.
+        // The strip reaches back to the last record of the shortest log, or to the consumer's cursor if that is lower.
         let last_of_shortest = shortest_end.map(|end| end.saturating_sub(1));
         let content = StripContent {
             offsets: views().map(|view| view.log_start).min().unwrap_or(0)..end,
@@ -178,6 +179,7 @@ impl<'v> Replica<'v> {
             offset if offset >= view.diverges_at && row.lost > 0 && is_acknowledged(offset) => RecordLook::Lost,
             offset if offset >= view.diverges_at => RecordLook::Void,
             offset if row.duplicates.contains(&offset) => RecordLook::Again,
+            // Only a record with a cell of its own is marked. In a zoomed-out strip the records merge into a band.
             offset if strip.has_cells() && is_uncommitted(offset) => RecordLook::Uncommitted,
             offset if cursor.is_some_and(|cursor| offset < cursor) => RecordLook::Read,
             _ => RecordLook::Plain,
@@ -199,8 +201,8 @@ impl<'v> Replica<'v> {
     /// Draws the records of a recent truncation as they fall out of the strip.
     fn draw_fallen(&self, sheet: &mut Sheet, strip: &Strip) {
         let truncation = self.view.truncated.as_ref();
-        // The animation starts when the time differs from that of the last drawing, so it must be given even before the
-        // first truncation.
+        // `progress` starts from 0 when the time that it is given changes between two drawings. So it is called before
+        // the first truncation too, with the time 0.
         let progress = sheet.progress(
             (self.view.partition, self.broker.id),
             truncation.map_or(0, |truncation| truncation.at_us),
@@ -225,7 +227,8 @@ impl<'v> Replica<'v> {
         ));
     }
 
-    /// Returns the x of the leader's high watermark if the step draws it, and lets a step point at it in any case.
+    /// Returns the x at which to draw the leader's high watermark, or `None` if it gets no line. Also registers it as a
+    /// target that a lesson step can highlight.
     pub(super) fn watermark(&self, sheet: &mut Sheet, strip: &Strip) -> Option<f64> {
         const TARGET_WIDTH: f64 = 8.0;
         // The elected leader has the crown even while it is down. It is then a target, but gets no line.

@@ -37,6 +37,7 @@ impl Role {
         let can_serve = status.runs() && broker.unfenced && !broker.is_starting;
 
         if is_elected && !can_serve {
+            // The controller names this broker as the leader, but it is not running, is fenced, or is still starting.
             Self::Absent
         } else if status.is_gone() {
             Self::Offline

@@ -58,7 +58,7 @@ impl TrafficRoute {
 pub(super) type CoursesOf<'a> = &'a dyn Fn(FlightKind, BrokerId, NodeId) -> Option<Vec<Course>>;
 
 /// Returns the routes of a partition, each with the time up to which records have passed along it. That time is `None`
-/// while the route is blocked.
+/// while the route is blocked. `courses_of` returns the line of a route, and a route without one is left out.
 pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -> Vec<TrafficRoute> {
     let view = &*sheet.shown.view;
     let partition = row.partition.index;
@@ -124,7 +124,7 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
         );
     }
 
-    // Level 0 samples every record.
+    // A consumer's route has the time of the last processed record. Level 0 of the samples has every record.
     let mut processed = sheet.run.projections().traffic.processed.newest(0);
     let read_us = processed
         .find(|sample| sample.partition == partition)
@@ -147,14 +147,16 @@ pub(super) fn routes(sheet: &Sheet, row: &PartitionRow, courses_of: CoursesOf) -
 /// Draws the records on `routes`, as dots or as tiles with sides of `side` pixels, and the heartbeats on their wires.
 pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: Vec<Shape>, side: f64) {
     let mut shapes = hearts;
-    // A slow message is drawn where it really is. Fast traffic is drawn as a stream of samples.
-    if sheet.focus.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US {
+    // A message that takes long enough on the screen is drawn where it really is. Faster traffic is a stream of dots.
+    let latency_on_screen_us = sheet.focus.setup().network.client.latency_us as f64 / sheet.speed;
+    if latency_on_screen_us >= SEEN_US {
         shapes.extend(batches(sheet, routes, side));
     } else {
         routes.iter().for_each(|route| stream(sheet, route));
     }
     sheet.layer("messages", shapes);
 
+    // A followed record has a tile of its own on each leg of its way.
     let side = followed_side(sheet);
     for leg in sheet.legs() {
         let Some(route) = routes.iter().find(|route| route.carries(leg)) else {
@@ -162,8 +164,9 @@ pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: 
         };
         let points = Vec::from_iter(route.courses.iter().flat_map(|course| course.points()));
         let goal = around(points.last().copied().unwrap_or_default(), side, side);
-        // The node's number identifies the log that the record lands in. The tile does not show its key.
-        sheet.follow(leg, points, goal, route.to.number().into(), false);
+        let shows_key = false;
+        // The node's number identifies the log that the record lands in.
+        sheet.follow(leg, points, goal, route.to.number().into(), shows_key);
     }
 }
 
@@ -174,11 +177,13 @@ pub(super) fn followed_side(sheet: &Sheet) -> f64 {
 
 /// Draws dots on `route` for a sample of the records that have passed, or that the lookahead knows will arrive.
 fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
+    let line_width = 0.0;
     if let (FlightKind::Produce, Some(arrivals)) = (route.kind, sheet.run.arrivals()) {
         let is_own = |one: &&Arrival| (one.partition, one.leader.into()) == (route.partition, route.to);
         let coming = Vec::from_iter(arrivals.iter().filter(is_own).copied());
-        // The route is a line without width, and has no slot for tiles to land in.
-        return sheet.arrivals("arriving", &route.courses, 0.0, &coming, None);
+        // Without a slot to land in, the records are drawn as dots.
+        let landing_slot = None;
+        return sheet.arrivals("arriving", &route.courses, line_width, &coming, landing_slot);
     }
     if !route.is_live(sheet.now) {
         return;
@@ -206,12 +211,12 @@ fn stream(sheet: &mut Sheet, route: &TrafficRoute) {
     sheet.stream(
         (route.partition, route.to),
         &route.courses,
-        0.0,
+        line_width,
         passed.map(|sample| (sample.at_us, sample.id)),
     );
 }
 
-/// Draws the records of the batches that are on the network.
+/// Draws the records of the batches that are on the network, as tiles with sides of `side` pixels.
 fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
     let mut flights = Vec::new();
     sheet.focus.flights(&mut flights);
@@ -250,9 +255,10 @@ fn batches(sheet: &Sheet, routes: &[TrafficRoute], side: f64) -> Vec<Shape> {
         }
     }
 
+    // Too many tiles become dots.
+    let is_dimmed = false;
     let draw = |centre| match records.len() > MAX_TILES {
-        // Too many tiles become dots, of the normal kind rather than the faint one.
-        true => vec![symbols::dot(centre, Colour::NONE, false)],
+        true => vec![symbols::dot(centre, Colour::NONE, is_dimmed)],
         false => Tile::new(TileId::default(), KeyMark::blank(), around(centre, side, side)).shapes(),
     };
     let records = records.iter();

@@ -62,8 +62,9 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
     match node {
         NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
-            // The consumer is drawn as if it had partitions, so never as a spare.
-            let status = ProcessStatus::of(node, sheet.focus.world()).consumer_status(true);
+            // These pictures never draw a consumer as a spare.
+            let has_partitions = true;
+            let status = ProcessStatus::of(node, sheet.focus.world()).consumer_status(has_partitions);
             sheet
                 .front
                 .extend(symbols::ConsumerSymbol::new(status).shapes(symbol, radius));
@@ -75,7 +76,7 @@ pub(super) fn name_with_symbol(sheet: &mut Sheet, centre: Point, width: f64, nod
         .push(Ink::Text.text(label.at(symbol.x + radius + 4.0, baseline)));
 }
 
-/// The card of a node, which opens its menu.
+/// Draws the box of a node, which opens the node's menu when it is clicked. `symptom` colours its border.
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
     let is_down = !sheet.focus.is_alive(node);
     let name = name(sheet, node);
@@ -98,6 +99,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     sheet
         .back
         .extend(courses.iter().map(|course| paint.path(course.path())));
+    // A symbol takes `TRAVEL_US` on the screen. `travel_us` is that in virtual time, limited to the transfers kept.
     let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
     let route = Rc::new(Route::along(courses));
     let side = (0.6 * width).clamp(7.0, 16.0);
@@ -105,7 +107,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     let mut travellers = Vec::new();
     let mut last_age_us = None;
     for (age_us, _) in transfers.recent(sheet.now, travel_us) {
-        // Transfers whose symbols would overlap are drawn as one.
+        // Symbols that are less than a twelfth of the route apart would overlap, so they are drawn as one.
         if last_age_us.is_some_and(|last: Micros| last - age_us < travel_us / 12) {
             continue;
         }

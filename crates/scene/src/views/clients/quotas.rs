@@ -53,6 +53,7 @@ struct Columns {
 impl Columns {
     /// Divides `width`. The bands are scaled so that one of `max_rate` bytes per second fits into its row.
     fn new(width: f64, row_height: f64, max_rate: u64) -> Self {
+        // From left to right, in shares of the width: the pile of waiting records, the client, the gate and the broker.
         let is_narrow = width < 560.0;
         let (pile_share, client_left_share, client_share) = if is_narrow {
             (0.13, 0.14, 0.26)
@@ -80,7 +81,8 @@ impl Columns {
     }
 }
 
-/// Draws a row for each client, a gate for each `client.id`, and the brokers on the right.
+/// Draws a row for each client, and the brokers on the right. Between them, the traffic of each `client.id` passes a
+/// gate whose opening shows its quota.
 pub(super) fn draw(sheet: &mut Sheet) {
     let gates = gates(sheet);
     let rows: usize = gates.iter().map(|gate| gate.clients.len()).sum();
@@ -103,7 +105,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
         .focus
         .topics()
         .map(|topic| highest_load(topic) / u64::from(topic.topic().producers.max(1)));
-    let columns = Columns::new(width, row_height, client_rates.chain(planned_rates).fold(1, u64::max));
+    let max_rate = client_rates.chain(planned_rates).fold(1, u64::max);
+    let columns = Columns::new(width, row_height, max_rate);
 
     let broker_pitch = (height - 2.0 * MARGIN) / brokers.len() as f64;
     let boxes = brokers.iter().zip(0..).map(|(broker, index)| {
@@ -128,9 +131,11 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
 }
 
-/// Returns a gate for each `client.id` of the producers, and for each one of the consumers that has a quota.
+/// Groups the running clients by `client.id`. Each group is drawn as a gate. Consumers get one only if they have a
+/// quota.
 fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
     let world = sheet.focus.world();
+    // Clients are numbered from 1, without gaps.
     let producers = (1..=u8::MAX).map_while(|n| Some((NodeId::Producer(n), world.producer(n)?.client_id())));
     let consumers = (1..=u8::MAX).map_while(|n| Some((NodeId::Consumer(n), world.consumer(n)?.client_id())));
     let mut gates: Vec<Gate> = Vec::new();
@@ -141,6 +146,7 @@ fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
         } else {
             QuotaType::Fetch
         };
+        // Any running broker can tell the quota. 0 means that there is none.
         let mut running = world.brokers().filter(|broker| world.is_alive(broker.id().into()));
         let quota = running.find_map(|broker| broker.quota_of(kind, id)).unwrap_or(0);
         match gates.iter_mut().find(|gate| (gate.kind, gate.id) == (kind, id)) {
@@ -176,7 +182,8 @@ fn rate(sheet: &Sheet, client: NodeId) -> u64 {
         .sum()
 }
 
-/// Draws a gate, its clients from the y `top` on, and their bands through the gate to the `brokers`.
+/// Draws the gate that shows the quota of one `client.id`, the rows of its clients from the y `top` on, and their
+/// traffic as bands through the gate to the `brokers`.
 fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, brokers: &[(NodeId, Rect)]) {
     let rows_height = columns.row_height * gate.clients.len() as f64;
     let picture_height = sheet.drawing.size.1;
@@ -237,6 +244,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         sheet.front.push(paint.rect(around(middle, 14.0, post_height), 3.0));
     }
 
+    // The client id stands above the gate, and its quota below it.
     let label_distance = max_opening / 2.0 + 10.0 + 0.7 * sheet.font;
     let label_width = 2.0 * (columns.broker.x - columns.gate_x) - 8.0;
     let limit = match gate.quota {
@@ -269,6 +277,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
 
 /// Draws a client with its waiting records. Returns whether a broker currently throttles it.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
+    // A producer's waiting records are those that it has yet to deliver, and a consumer's those that it has not read.
     let (waiting, is_throttled) = match (client, sheet.focus.producer(client.number())) {
         (NodeId::Producer(number), Some(producer)) => (
             producer.waiting() + sheet.focus.producer_backlog(number),
@@ -333,8 +342,8 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
     is_throttled
 }
 
-/// A broker as a tank. Each sender fills it with its bytes per second, up to the broker's capacity. Without a limit,
-/// the tank holds what all producers send.
+/// Draws a broker as a tank, which each sender fills with its bytes per second. The tank holds `capacity` bytes per
+/// second, or what all producers send if the broker has no limit.
 fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64>) {
     let line_height = sheet.font + 4.0;
     let x = rect.centre().x;
@@ -349,6 +358,7 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     let incoming = || rates.iter().filter(|(_, to, _)| *to == node);
     let total_rate: u64 = incoming().map(|(.., rate)| rate).sum();
     let from_producers = rates.iter().filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
+    // The tank never overflows, and its size is never 0.
     let tank_size = capacity
         .unwrap_or_else(|| from_producers.map(|(.., rate)| rate).sum())
         .max(total_rate)
@@ -366,7 +376,7 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     );
     sheet.front.push(Ink::Cell.fill().rect(tank, 4.0));
 
-    // Each sender is a layer in the colour of its topic.
+    // Each sender is a layer in the colour of its topic. They are stacked upwards in reverse, so the first is on top.
     let mut level = tank.bottom();
     for (from, _, rate) in incoming().rev().filter(|(.., rate)| *rate > 0) {
         let layer_height = tank.h * *rate as f64 / tank_size as f64;

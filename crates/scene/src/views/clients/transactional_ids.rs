@@ -54,6 +54,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     sheet.grow_to(rows * row_height + FOOT + MARGIN);
     // The rows are centred in the space above the time axis and the legend, which take `FOOT`.
     let top = (sheet.drawing.size.1 - FOOT - rows * row_height) / 2.0;
+    // From left to right: the producer's card, its lane, and the door key.
     let left_column = (0.18 * width).max(86.0);
     let key_column = (0.15 * width).max(72.0);
     let left = MARGIN + left_column + 8.0;
@@ -143,6 +144,7 @@ fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome
 /// hold an id now.
 fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
+    // Collect each time that a producer was given an epoch, in order of time.
     let mut assignments: Vec<(EpochAssignment, &Lane)> = Vec::new();
     for lane in lanes {
         let history = sheet.run.projections().clients.transactions(lane.producer);
@@ -166,6 +168,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
         let y = lane.key_y();
         match next {
             None => {
+                // The producer still holds the id, so the line goes on to the door key right of its lane.
                 line.add_lines(&[(from, y), (lane.rect.right() + 10.0, y)]);
                 holders.push(lane.producer);
             }
@@ -200,6 +203,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
     let (ink, status) = match state {
         ProducerTransactionState::Uninitialized => (Ink::Faint, "not started"),
         ProducerTransactionState::Initializing => (Ink::Soft, "starts"),
+        // A fatal error with the newest epoch is not the result of fencing by another producer.
         ProducerTransactionState::FatalError if took_id_last => (Ink::Bad, "failed"),
         _ if has_id => (Ink::Ok, "writes"),
         _ => (Ink::Bad, "fenced"),
@@ -218,6 +222,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Re
         status,
     );
 
+    // The door key, and below it the transactional id and the epoch.
     let key_column = sheet.drawing.size.0 - lane.rect.right();
     let key_size = (0.13 * key_column).min(0.16 * lane.rect.h);
     let x = lane.rect.right() + 10.0 + key_size;

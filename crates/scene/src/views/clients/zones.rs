@@ -126,6 +126,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
 
     let mut boxes = Vec::new();
     for (mut nodes, centre_y, height) in rows {
+        // The zone's nodes share the width of the row evenly.
         nodes.retain(|node| focus.zone_of(*node) == Some(zone));
         nodes.truncate(MAX_NODES);
         let pitch = rect.w / nodes.len().max(1) as f64;
@@ -144,7 +145,8 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     boxes
 }
 
-/// Draws the traffic between nodes as bands. Returns the cross-zone bytes per second for each of [`KINDS`].
+/// Draws the traffic between the nodes in `boxes` as bands, in the warning colour if it crosses zones.
+/// Returns the cross-zone bytes per second for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
     let focus = sheet.focus;
     let now = sheet.now;
@@ -231,17 +233,17 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         .iter()
         .filter(|replica| replica.broker == id)
         .collect();
-    let leads = replicas.iter().filter(|replica| replica.is_leader).count();
+    let leader_count = replicas.iter().filter(|replica| replica.is_leader).count();
     let (ink, role) = if replicas.is_empty() {
         (Ink::Faint, "no replica".to_owned())
     } else if replicas.iter().any(|replica| !replica.in_sync) {
         (Ink::Bad, "out of sync".to_owned())
-    } else if leads == 0 {
+    } else if leader_count == 0 {
         (Ink::Soft, "follower".to_owned())
-    } else if leads == replicas.len() {
+    } else if leader_count == replicas.len() {
         (Ink::Text, "leader".to_owned())
     } else {
-        (Ink::Text, format!("leads {leads}"))
+        (Ink::Text, format!("leads {leader_count}"))
     };
 
     card(sheet, id.into(), rect, (ink == Ink::Bad).then_some(ink));
@@ -253,7 +255,8 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         rect.w,
         role,
     );
-    if leads > 0 {
+    if leader_count > 0 {
+        // The crown stands left of the role.
         let crown = symbols::crown(
             Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line_height),
             line_height,
@@ -355,6 +358,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     }
 
     let focus = sheet.focus;
+    // The text description names the zones that the consumer reads from.
     let mut source_zones: Vec<&str> = read_replicas(sheet, number)
         .into_iter()
         .filter_map(|broker| focus.world().zone_of(broker))
@@ -384,7 +388,8 @@ fn draw_bar(sheet: &mut Sheet, cross_zone_rates: [u64; 3]) {
     let (width, height) = sheet.drawing.size;
     let focus = sheet.focus;
     let total: u64 = cross_zone_rates.iter().sum();
-    // A record crosses zones at most once to reach its leader, once per follower, and once per group.
+    // The full bar is the most that can cross zones at the scenario's peak load. A record crosses at most once to reach
+    // its leader, once per follower, and once per group.
     let crossings = u64::from(focus.topic().replication_factor) + focus.groups().count() as u64;
     let max_rate = (highest_load(focus) * crossings).max(total).max(1);
 

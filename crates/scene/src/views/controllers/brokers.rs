@@ -36,6 +36,7 @@ pub(super) fn draw<'r>(
         // `strip` cuts a band from the card, between two fractions of its height. The header is at the top, and the
         // metadata log below it.
         let replica_log = ReplicaLog {
+            // The id of this log in animations. `FIRST_PART` keeps it apart from those of the controllers.
             part: FIRST_PART + u32::from(id.0),
             rect: strip(rect, 0.36, 0.57),
             entries: &log.entries[..log.entries.len().min(fetched as usize)],
@@ -85,8 +86,8 @@ fn replica_bounds(card: Rect) -> Rect {
     strip(card, 0.65, 0.94)
 }
 
-/// Returns the line from the active controller to a broker, crossed out unless `is_heard`. With no active controller,
-/// the line starts at the quorum's frame.
+/// Returns the line from the active controller to the broker's card `rect`. It is crossed out unless `is_heard`, that
+/// is, the controller gets the broker's heartbeats. With no active controller, the line starts at the quorum's frame.
 fn wire(view: &ClusterView, is_heard: bool, rect: Rect, layout: &ControllersLayout) -> Vec<Shape> {
     let end = Point::new(rect.centre().x, rect.y - 2.0);
     let active = view.active_controller.and_then(|number| layout.controller(number));
@@ -113,7 +114,8 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     // The ring is on the left. The name is to its right, with the state on a second line if there is room.
     let radius = (bounds.h * 0.38).min(bounds.w * 0.13);
     let centre = Point::new(bounds.x + radius * 1.2, bounds.centre().y);
-    let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
+    let countdown = None;
+    let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, countdown);
 
     let status = ProcessStatus::from_broker(broker, view);
     let id = view.broker_ids.of(broker.id);
@@ -161,6 +163,7 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
         let strip = sheet.strip("replicas", bounds, cell_width, &content);
         sheet.log(&LogPicture {
             instance: broker.0.into(),
+            // `symptom` tints the strip.
             symptom: partition.isr.contains(&broker).then_some(Ink::Ok),
             shows_keys,
             ..LogPicture::new(&format!("replica-{}", broker.0), log, &strip)

@@ -33,8 +33,8 @@ impl ControllersLayout {
         const WIDEST_CONTROLLER: f64 = 320.0;
         const WIDEST_BROKER: f64 = 260.0;
 
-        // The proportions are tuned by eye. From the top, the quorum takes 37 % of the height and the brokers 47 % to
-        // 83 %.
+        // The proportions are tuned by eye. The quorum takes the top 37 % of the height, and the brokers lie between
+        // 47 % and 83 %.
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let bounds = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
         let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
@@ -56,7 +56,7 @@ impl ControllersLayout {
         let top = bounds.y + bounds.h * 0.47;
         let brokers_row = Rect::new(bounds.x + indent, top, bounds.w - 2.0 * indent, bounds.h * 0.36);
 
-        // If not all brokers fit, the leader and the other replicas get the cards.
+        // If not all brokers fit, the leader and the other replicas get the cards (`false` sorts first).
         let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
         sort_by_key(&mut ids, |id| {
             (partition.leader != Some(*id), !partition.replicas.contains(id))
@@ -68,7 +68,8 @@ impl ControllersLayout {
 
         // The clients' cards have one line of text, and stand in the bottom corners.
         let width = CLIENT_EMS * sheet.font;
-        let height = ProducerCard::height(sheet.font, false);
+        let has_two_lines = false;
+        let height = ProducerCard::height(sheet.font, has_two_lines);
         let client_at = |x: f64| Rect::new(x, bounds.bottom() - height, width, height);
         let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {

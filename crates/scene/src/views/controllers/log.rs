@@ -65,8 +65,8 @@ impl<'r> MetadataLog<'r> {
         around(Point::new(x, strip.centre().y), pitch * 0.88, strip.h.min(pitch * 1.2))
     }
 
-    /// Returns the shapes of the replica's slots. Its entries are kept for [`MetadataLog::draw_entries`], because a new
-    /// one passes over other cards on its way.
+    /// Returns the empty slots of one replica of the metadata log. The tiles of its entries go into `self.tiles`, for
+    /// [`MetadataLog::draw_entries`] to draw later, because a new one must pass in front of other cards.
     pub(super) fn shapes(&mut self, sheet: &Sheet, replica: &ReplicaLog) -> Vec<Shape> {
         let shown = replica.entries.iter().enumerate().skip(self.first_offset);
         for (index, (offset, entry)) in shown.take(self.slots).enumerate() {
@@ -112,7 +112,8 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
     cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
 }
 
-/// Returns the tile of a metadata entry. The colour shows its epoch, and the label what has changed.
+/// Returns the tile of a metadata entry, which is hollow until it is committed. The colour shows its epoch, and the
+/// label what has changed.
 fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, is_committed: bool, opacity: f64) -> Vec<Shape> {
     /// The ranks of the colours that the epochs take in turn.
     const EPOCH_COLOURS: [usize; 3] = [4, 6, 7];
@@ -128,6 +129,7 @@ fn tile(sheet: &Sheet, entry: &MetadataEntry, rect: Rect, is_committed: bool, op
     let mut shapes = vec![Ink::Paper.fill().record(rect), paint.record(rect)];
 
     let text = match &entry.record {
+        // The election of a controller has a crown instead of a text.
         MetadataRecord::LeaderChange { .. } => {
             shapes.push(
                 label_ink

@@ -46,7 +46,8 @@ pub(super) fn draw<'r>(
             part: controller_view.number.into(),
             rect: log_strip(rect),
             entries: controller.metadata_log(),
-            // A controller that has stopped or just restarted does not know its high watermark.
+            // A controller that has stopped or just restarted does not know its high watermark. Its whole log is then
+            // drawn as committed.
             committed: if controller_view.high_watermark > 0 {
                 controller_view.high_watermark
             } else {
@@ -81,12 +82,13 @@ fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
     sheet.part("quorum", rect, description, Click::NOTHING);
 }
 
-/// An arrow from the active controller to one that follows it, or a request for a vote.
+/// Returns the arrow from the controller `from` to `to`: solid if `from` is active and `to` follows it, and dashed with
+/// a ballot if `from` asks for votes. Empty otherwise.
 fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, to: &ControllerView) -> Vec<Shape> {
     let [sender, receiver] = [from, to].map(|one| NodeId::Controller(one.number));
     let is_reached = runs(to) && !is_cut(view, sender, receiver);
-    let leads = view.active_controller == Some(from.number) && to.role == QuorumRole::Follower && is_reached;
-    if sender == receiver || !(leads || asks_for_votes(from)) {
+    let is_leading = view.active_controller == Some(from.number) && to.role == QuorumRole::Follower && is_reached;
+    if sender == receiver || !(is_leading || asks_for_votes(from)) {
         return Vec::new();
     }
     let Some((start, end)) = layout.controller(from.number).zip(layout.controller(to.number)) else {
@@ -104,14 +106,14 @@ fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, t
 
     let mut arrow = PathData::default();
     arrow.add_arrow(course.at(0.95), end, 8.0);
-    let paint = if leads {
+    let paint = if is_leading {
         Ink::Ok.stroke(2.5)
     } else {
         Ink::Warn.stroke(2.0)
     };
-    let mut shapes = vec![paint.dashed_if(!leads).path(course.path()), paint.path(arrow)];
+    let mut shapes = vec![paint.dashed_if(!is_leading).path(course.path()), paint.path(arrow)];
     let symbol_size = (rise * 0.7).clamp(12.0, 20.0);
-    if !leads {
+    if !is_leading {
         shapes.extend(ballot(course.at(0.3), symbol_size));
     }
     if !is_reached {
@@ -158,7 +160,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let left = centre.x + crown_width * 0.65;
     let width = rect.right() - 5.0 - left;
     let font = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
-    // In a low card, the crown and the frame tell the role.
+    // A low card has no line for the role. The crown and the quorum's frame then show it.
     let has_role = rect.h >= 4.0 * font;
     let line = |offset_ems: f64, text: &str| text_at(left, centre.y + offset_ems * font, font, text);
     let name = line(if has_role { -0.55 } else { 0.0 }, &format!("Controller {number}")).strong();
@@ -193,18 +195,18 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
 /// Draws the crown on the winner of the latest election, and a hollow crown on the previous leader if it is still down.
 fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log: &MetadataLog) {
     // `leaders` lists the elected controllers, the most recent first.
-    let Some(wearer) = view.active_controller.or(log.leaders().next()) else {
+    let Some(latest_leader) = view.active_controller.or(log.leaders().next()) else {
         return;
     };
     let is_down = |number: &u8| view.controllers.iter().any(|one| one.number == *number && !runs(one));
-    let former = log.leaders().find(|number| *number != wearer).filter(is_down);
+    let former = log.leaders().find(|number| *number != latest_leader).filter(is_down);
     let position_of = |number| layout.controller(number).map(crown_position);
     let mut shapes = Vec::from_iter(
         former
             .and_then(position_of)
             .map(|(centre, width)| crown(centre, width, CrownState::Former)),
     );
-    if let Some((centre, width)) = position_of(wearer) {
+    if let Some((centre, width)) = position_of(latest_leader) {
         let state = if view.active_controller.is_some() {
             CrownState::Active
         } else {

@@ -35,6 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     let inwards = [Course::Vertical(top(layout.producer), inlet)];
     let outwards = [Course::Vertical(outlet, top(layout.consumer))];
 
+    // `edge` draws dots for the given samples. A blocked path has none, and gets a no-entry sign.
     let sent = if is_stuck { None } else { Some(&traffic.sent) };
     let mut shapes = edge(sheet, &inwards, sent, index);
     shapes.extend(edge(sheet, &outwards, Some(&traffic.processed), index));
@@ -43,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     }
     sheet.layer("way", shapes);
 
-    // The metric is that of the whole topic, not of one partition or key.
+    // Read the metric for the whole topic: the two `None`s stand for no single partition and no single key.
     let waiting = is_stuck.then(|| Metric::WAITING.read(sheet.focus, None, None));
     producers(sheet, layout.producer, index, waiting);
     consumers(sheet, view, layout.consumer, index);
@@ -62,6 +63,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     };
     let is_live = passed(0).next().is_some_and(|last| sheet.now < last.at_us + LIVE_US);
     if !is_live {
+        // An edge of width 0 is a dashed line.
         return sheet.edge(courses, 0.0);
     }
 

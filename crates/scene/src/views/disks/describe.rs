@@ -12,6 +12,7 @@ impl DisksScene {
             return "Each colour is a partition.".to_owned();
         }
         let mut legend = format!("A square is {}.", counted(self.records_per_block, "record"));
+        // The lane without a partition stands for all other topics.
         if self
             .machines
             .iter()
@@ -60,6 +61,7 @@ impl Machine {
             return format!("{name} has no replica of the topic.");
         }
 
+        // `lane.records` has these three counts, in this order.
         let [on_disk, in_memory, lost] =
             [0, 1, 2].map(|index| topic_lanes().map(|lane| lane.records[index]).sum::<u64>());
         let mut text = format!("{name} has {}: {}", replicas.join(", "), counted(on_disk, "record"));

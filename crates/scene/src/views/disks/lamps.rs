@@ -9,7 +9,8 @@ use partitura_engine::sim::AlertMetric;
 /// Draws the lamps, wired to the machines concerned. A disk alert's wire starts at the disk's threshold line. Other
 /// wires, such as for a missing replica, start on top of the machine.
 pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], bounds: Rect) {
-    // The disk is the last metric, so in reverse its lamp stays on top when others appear.
+    // The disk's lamp is always shown, and any other only while it has an alert. It is the last of `lamps`, so the
+    // reverse order keeps it at the top when others appear.
     let shown = lamps
         .iter()
         .rev()

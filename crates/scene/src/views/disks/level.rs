@@ -45,6 +45,8 @@ impl DiskLevel {
             Some((DiskContent::Log(Some(row.index)), bytes))
         };
         let partition_layers: Vec<(DiskContent, u64)> = partitions.iter().filter_map(partition_layer).collect();
+        // What the logs do not account for is deleted segments whose files are still there. `other_bytes` are the logs
+        // that are not among `partitions`.
         let deleted_bytes = used_bytes.saturating_sub(log_bytes);
         let other_bytes = log_bytes.saturating_sub(partition_layers.iter().map(|(_, bytes)| bytes).sum());
 
@@ -62,6 +64,7 @@ impl DiskLevel {
         ];
         let layers = parts.into_iter().chain(partition_layers).map(&mut add_layer).collect();
 
+        // The y of the fill level at which the disk alert fires.
         let limit = inner.bottom() - inner.h * AlertMetric::DISK_LIMIT_PERCENT as f64 / 100.0;
         Some(Self {
             percent,
@@ -75,8 +78,8 @@ impl DiskLevel {
 }
 
 impl MachineLayout {
-    /// Returns the layout with the disk drawn lower if the scenario enlarges the disks later, so that the cylinder has
-    /// space to grow.
+    /// Returns the layout with a shorter disk if the scenario enlarges the disks later, so that the cylinder has space
+    /// to grow. It keeps at least 40 % of its height.
     pub(super) fn with_disk_of(&self, focus: Focus) -> Self {
         let size = focus.setup().broker.disk_bytes;
         let scripted_sizes = focus.setup().commands.iter().filter_map(|(_, command)| match command {
@@ -84,7 +87,7 @@ impl MachineLayout {
             _ => None,
         });
         let largest = scripted_sizes.fold(size, u64::max);
-        // A size of 0 means no limit.
+        // Only a disk that is drawn as a fill level shrinks. That takes a size limit (0 is none), and no drawn memory.
         if size == 0 || self.memory.is_some() {
             return *self;
         }

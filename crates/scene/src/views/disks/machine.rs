@@ -85,12 +85,13 @@ pub(super) struct MachineScale {
 /// power cut whose loss is drawn. Unless the picture draws the page cache (`has_memory`), all records count as on disk.
 pub(super) fn log_boundaries(focus: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
+    // The records that a power cut has truncated stay in the picture while the power is off. If records are lost for
+    // good, they stay until new ones take their offsets.
     let is_still_off = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
-    // What no replica has any more stays in the picture until new records take its offsets.
-    let is_gone = |to| to == log.end() && focus.ledger().outcomes.lost > 0;
+    let is_lost_for_good = |to| to == log.end() && focus.ledger().outcomes.lost > 0;
     let truncation = replica
         .truncation()
-        .filter(|truncation| has_memory && (is_still_off(truncation.at_us) || is_gone(truncation.to)));
+        .filter(|truncation| has_memory && (is_still_off(truncation.at_us) || is_lost_for_good(truncation.to)));
     let on_disk = if has_memory {
         log.on_disk(focus.now())
     } else {
@@ -206,7 +207,7 @@ impl Machine {
         };
         let status = ProcessStatus::from_broker(broker, &shown.view);
         let level = DiskLevel::new(focus, broker.id, partitions, layout.disk);
-        // The fill level then replaces the blocks.
+        // If the disk has a size limit and the memory is not drawn, the fill level replaces the blocks.
         if level.is_some() && layout.memory.is_none() {
             lanes.iter_mut().for_each(|lane| lane.blocks.clear());
         }
@@ -289,12 +290,13 @@ fn replica_lane(
             first_block
         }
     };
-    // A block takes the worst state of any of its records.
+    // A block is drawn in the memory if any of its records is not on the disk. If all are, no block is.
     let first_in_memory = if on_disk < lost_end {
         on_disk / per_block
     } else {
         blocks_end(end)
     };
+    // Each area fills its slots from 0. After a power cut, the blocks in the memory are the lost ones.
     let block = |number: u64| {
         let (area, slot, state) = match in_memory {
             Some(area) if number >= first_in_memory => {

@@ -46,6 +46,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         draw_receipts(sheet, receipts);
     }
     scene.machines.iter().for_each(|machine| draw_machine(sheet, machine));
+    // A curved arrow leads from the leader to each replica that is catching up.
     for (partition, [from, bend, to]) in &scene.catch_up_arrows {
         let mut arrow = PathData::default();
         arrow.move_to(from.x, from.y).quadratic_to([bend.x, bend.y, to.x, to.y]);
@@ -107,8 +108,9 @@ fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
 fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let rect = receipts.rect;
     let y = receipts.rect.y + 11.0;
-    // A plain card, which is neither down nor marked by a symptom. Its icon and text scale with its height.
-    let mut shapes = symbols::card(rect, false, None);
+    let is_down = false;
+    let mut shapes = symbols::card(rect, is_down, None);
+    // The icon is on the left, and the text right of it. Both are placed relative to the card's height.
     shapes.extend(symbols::producer(
         Point::new(rect.x + 0.42 * rect.h, rect.centre().y),
         0.26 * rect.h,
@@ -138,8 +140,10 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
         .blocks
         .iter()
         .filter(|block| shows_losses || block.state != BlockState::Lost);
-    // Brokers count from 1, so no lane of a machine has the id 0. The blocks have the colour of partition 0.
-    let tiles = Vec::from_iter(blocks.map(|block| tile(block, 0, colour(Some(0)))));
+    // The id of a machine's lane contains its broker's, which is at least 1. So 0 is free for this box.
+    let lane_id = 0;
+    let first_partition = Some(0);
+    let tiles = Vec::from_iter(blocks.map(|block| tile(block, lane_id, colour(first_partition))));
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("receipts", shapes);
 
@@ -168,10 +172,11 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     let status = machine.status;
     let id = format!("machine-{}", machine.broker.0);
     // A process that runs with a problem gets a border in the colour of its status.
+    let is_down = !status.runs();
     let mut shapes = match status {
-        ProcessStatus::Running => symbols::card(layout.frame, false, None),
+        ProcessStatus::Running => symbols::card(layout.frame, is_down, None),
         ProcessStatus::Removed => vec![symbols::empty_card(layout.frame)],
-        _ if status.runs() => symbols::card(layout.frame, false, Some(status.ink())),
+        _ if !is_down => symbols::card(layout.frame, is_down, Some(status.ink())),
         _ => symbols::dead_card(layout.frame, status.ink()),
     };
     shapes.extend(head(machine, font));
@@ -180,6 +185,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             shapes.extend(memory_box(machine, memory, font));
         }
 
+        // The disk is a cylinder: its side, then the fill level, and then its outline, which is red if it is full.
         let lid_height = (layout.disk.w * 0.03).min(6.0);
         let body = Rect {
             h: layout.disk.h - lid_height / 2.0,
@@ -252,6 +258,7 @@ fn head(machine: &Machine, font: f64) -> Vec<Shape> {
     } else {
         Ink::Soft
     };
+    // The card of a machine that is down can have a cross in this corner, which needs space.
     let right = frame.right() - if machine.status.is_gone() { 15.0 } else { 6.0 };
     let notice = machine.status.notice().or(usage).map(|text| {
         text_at(right, bolt.y, font, text)
@@ -295,6 +302,7 @@ fn memory_box(machine: &Machine, memory: Rect, font: f64) -> Vec<Shape> {
     let centre = Point::new(x, y);
 
     let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::scaled_lines(centre, size, &ARROW).closed());
+    // The operating system writes records back after a delay, unless the broker flushes each write at once.
     match machine.flush_mode {
         Some(FlushMode::WrittenBack(time_left)) => shapes.extend(
             symbols::ring(centre, radius, time_left, Ink::Warn)
@@ -337,6 +345,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool, font: f64) -> Vec<Shape>
     }
 
     if is_alone && level.is_filling {
+        // A dashed stream pours in from above while records are being written.
         let inflow = PathData::lines(&[(x, disk.y - 6.0), (x, level.surface)]);
         shapes.push(Ink::Soft.stroke(7.0).flat().dashed().path(inflow));
     }

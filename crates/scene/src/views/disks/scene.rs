@@ -91,6 +91,7 @@ impl DisksScene {
         let receipts_bottom = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
         let top = receipts_bottom + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
 
+        // The machines of a rack stand together. All machines share one scale, so that their blocks can be compared.
         let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
         sort_by_key(&mut brokers, |broker| &broker.rack);
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
@@ -119,6 +120,7 @@ impl DisksScene {
             records_per_block: scale.records_per_block,
             left_out: view.partitions.len() - partitions.len(),
         };
+        // Link the lanes of each partition: where its blocks fly in from, and the arrows to replicas that catch up.
         for row in partitions {
             scene.connect(row.index, receipts_bottom);
         }
@@ -143,6 +145,7 @@ impl DisksScene {
                 .filter(|lane| lane.partition == Some(partition))
             {
                 for block in &mut lane.blocks {
+                    // The leader's block with the same number, if it has one.
                     let source = block
                         .number
                         .checked_sub(first_block)
@@ -172,9 +175,10 @@ impl Receipts {
     fn new(focus: Focus, rect: Rect, per_block: u64) -> Self {
         let acknowledged = focus.writes().acknowledged;
         let lost = focus.ledger().outcomes.lost;
-        // These counts cover all partitions and include deleted records, so the blocks may have to be larger for 150 of
-        // them to be enough.
-        let per_block = per_block.max(records_per_block(acknowledged, 150));
+        // These counts cover all partitions and include deleted records, so a block may have to stand for more records
+        // than it does on a disk.
+        let max_blocks = 150;
+        let per_block = per_block.max(records_per_block(acknowledged, max_blocks));
         // The producer's symbol is on the left, and a line of text at the top.
         let area = Rect::new(
             rect.x + 0.8 * rect.h,
@@ -183,7 +187,7 @@ impl Receipts {
             rect.h - LINE - 4.0,
         );
         let block_count = acknowledged.div_ceil(per_block);
-        // The first 100 blocks keep their size as more arrive.
+        // The squares are sized for at least 100 blocks, so that their size stays the same while there are few.
         let stack = Stack::fitting(area, block_count.max(100), LARGEST);
         let kept_blocks = block_count.saturating_sub(lost.div_ceil(per_block));
         let block = |number| RecordBlock {
@@ -205,8 +209,9 @@ impl Receipts {
     }
 }
 
-/// The frames of the machines: in one row if they fit, and else in rows of equal length.
+/// Returns the frames of the machines in `area`: in one row if they fit, and else in rows of equal length.
 fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
+    // `MACHINES_PER_100` is the most machines for each 100 pixels of width.
     let max_columns = ((area.w / 100.0 * MACHINES_PER_100) as usize).max(1);
     let rows = brokers.len().div_ceil(max_columns);
     let columns = brokers.len().div_ceil(rows);

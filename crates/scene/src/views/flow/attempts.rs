@@ -90,6 +90,7 @@ impl RecordAttempts {
             };
         };
 
+        // The history of a record is bounded. If it is full, later steps may be missing.
         let steps = focus.reads().journey(subject, name.sequence);
         let is_cut_off = steps.len() == JourneyStep::MAX_PER_RECORD;
         let names = run.world().names();
@@ -107,7 +108,8 @@ impl RecordAttempts {
             })
         };
 
-        // The history ends where the application let go of the record. Only the logs know what has happened since.
+        // The history ends with the last step of a consumer. Only the logs know what has happened since, so they come
+        // first.
         let state = match RecordState::from_logs(run, view, (subject, name.sequence)) {
             Some(state) => state,
             None if is_cut_off => RecordState::Unknown,
@@ -123,11 +125,13 @@ impl RecordAttempts {
 
 impl RecordState {
     /// Returns the state of a record that blocks others, waits in a retry topic or the DLQ, or has vanished from there.
+    /// `None` for any other record.
     fn from_logs(run: &Run, view: &ClusterView, id: RecordId) -> Option<Self> {
         let logs = run.focus().retry_logs();
         let is_of_record = |blockage: &Blockage| (blockage.record.subject, blockage.record.sequence) == id;
         let blockage = run.blockages(view).into_iter().find(is_of_record);
         match (logs.find(id), blockage) {
+            // `is_leaving` says that a redrive in progress includes the dead letter.
             (Some((ConsumerRole::DeadLetter, letter)), _) if letter.is_leaving => Some(Self::BeingRedriven),
             (Some((ConsumerRole::DeadLetter, letter)), _) => Some(Self::DeadLetter {
                 partition: letter.partition,

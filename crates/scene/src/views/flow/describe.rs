@@ -35,6 +35,7 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
         "Records flow through {partitions} of “{topic}” to the {reader}, and stay there."
     )];
     sentences.extend(busiest_key(sheet, flow));
+    // What the parts of the picture have said while they were drawn follows the introduction.
     sentences.append(&mut sheet.drawing.sentences);
 
     let highest_lag = match &flow.share_group {
@@ -58,7 +59,8 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
     sheet.drawing.sentences = sentences;
 }
 
-/// Names the key with the largest share of the records. Its rate is left to the headline.
+/// Returns a sentence that names the key with the largest share of the records, and where they go. `None` if keys are
+/// not drawn or nothing is sent.
 fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
     if !flow.has_keys {
         return None;
@@ -76,13 +78,15 @@ fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
             .filter(|route| route.subject == Some(subject))
             .map(|route| route.partition),
     );
+    // A subject's routes are sorted by partition, so equal ones are neighbours.
     partitions.dedup();
     let destination = match partitions[..] {
         [only] => format!("P{only}"),
         _ => counted(partitions.len() as u64, "partition"),
     };
     let total_per_s: f64 = routes().map(|route| route.per_s).sum();
-    let share = percent_rounded((1_000.0 * per_s / total_per_s) as u64);
+    let per_mille = (1_000.0 * per_s / total_per_s) as u64;
+    let share = percent_rounded(per_mille);
     Some(format!(
         "The busiest key is {}: {share} of the records, which go to {destination}.",
         sheet.shown.palette.text(subject)
@@ -132,7 +136,8 @@ fn add_record_hotspots(sheet: &mut Sheet) {
         .filter(|(record, _)| has_real_clients || record.is_forwarded);
     let mut clickable: Vec<(RecordId, Rect)> = named.chain(stored.map(|(record, rect)| (record.id, *rect))).collect();
 
-    // A record that is in several strips can be clicked in the lowest, which is the last on its way to the DLQ.
+    // A record that is in several strips gets one hotspot, in the lowest, which is the last on its way to the DLQ. So
+    // go from the bottom up, and skip a record that has its hotspot already.
     sort_by(&mut clickable, |(_, a), (_, b)| a.y.total_cmp(&b.y));
     for (id, rect) in clickable
         .into_iter()

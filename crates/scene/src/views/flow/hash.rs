@@ -55,7 +55,8 @@ pub(super) fn line_height(sheet: &Sheet) -> f64 {
     (sheet.font + 0.04 * sheet.size.1).min(2.4 * sheet.font).round()
 }
 
-/// Returns the chains to draw: one, or two to compare two salted records or two partitioners.
+/// Returns the lines that show the steps from a key to its partition (chains): usually one, or two to compare two
+/// salted records or two partitioners.
 pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     let choices = sheet.request.choices;
     let is_wanted = flow.has_keys && sheet.style.details.has(Detail::Hash);
@@ -78,6 +79,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     // There is space for two chains: two keys, or one key under two partitioners.
     let ignores_keys = sheet.focus.topic().producer.partitioner_ignore_keys;
     let mut classes = partitioners(sheet, flow);
+    // `partitioner.ignore.keys` makes the built-in partitioner skip the hash. Other partitioners do not support it.
     classes.retain(|class| !(ignores_keys && class.is_built_in()));
     classes.truncate(if keys.len() == 1 { 2 } else { 1 });
     let mut chains = Vec::new();
@@ -99,6 +101,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
         chains.push(HashChain {
             colour: Colour::NONE,
             key: if sheet.is_narrow() {
+                // A narrow picture has only the part before the colon.
                 line(0).split(':').next().unwrap_or_default().to_owned()
             } else {
                 line(0)
@@ -133,6 +136,7 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
         record.handled.is_none() || routes().any(|route| (route.subject, route.key) == (Some(record.id.0), record.key))
     };
     let named = names::named(sheet, flow).into_iter().filter(is_current);
+    // `id.0` is the record's subject, and `hashed` returns the key that was hashed for it. At most two keys are shown.
     let mut keys: Vec<KeyId> = named.filter_map(|record| record.key.hashed(record.id.0)).collect();
     keys.dedup();
     keys.truncate(2);
@@ -152,6 +156,7 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     if keys.iter().any(|key| *key != subject) {
         keys.retain(|key| *key != subject);
     }
+    // A subject that has no traffic yet shows its plain key.
     if routes_of_subject().count() == 0 {
         keys.push(subject);
     }
@@ -196,7 +201,8 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
         colour,
         key: format!("\"{}\"", shortened(key, MAX_LETTERS)),
         steps: vec![
-            // All steps shorten level by level. The hash is repeated so that it keeps its name until the last.
+            // Each step has its variants, the longest first. If the line is too long, all steps take their next
+            // variant together. `named_hash` is repeated so that the algorithm's name is the last thing to go.
             vec![named_hash.clone(), named_hash.clone(), named_hash, hash],
             vec![
                 format!("{modulo} = {partition}{stale}"),
@@ -208,8 +214,9 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
     })
 }
 
-/// Draws the chains one below the other, in a frame that hangs from the hash.
+/// Draws the chains, which each show how a key leads to its partition, one below the other in a frame.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
+    // A chain without a key only keeps its line free.
     let Some(first) = chains.first().filter(|chain| !chain.key.is_empty()) else {
         return;
     };
@@ -242,6 +249,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
     sheet.layer("hash", shapes);
 
     let description = Vec::from_iter(chains.iter().map(HashChain::description)).join(" ");
+    // Only a calculation links to the view *Keys*. A chain without steps shows a rule, or hides its result.
     let click = if first.steps.is_empty() {
         Click::NOTHING
     } else {
@@ -263,12 +271,14 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
     /// The most variants that a step has.
     const LEVELS: usize = 4;
     let y = line.centre().y;
-    let labels = |level: usize| {
+    // Returns the labels with each step's variant `level`, where 0 is the longest. The first and the last are bold.
+    let labels_at = |level: usize| {
         let texts = chain.texts(level);
         let is_end = |index: usize| index == 0 || index + 1 == texts.len();
         let label = |(index, text): (usize, &&str)| sheet.text(0.0, y, Ink::Text, *text).strong_if(is_end(index));
         Vec::from_iter(texts.iter().enumerate().map(label))
     };
+    // The number of pixels by which the chain is too long. The key and the partition are padded on both sides.
     let overflow = |labels: &[Label]| {
         let texts: f64 = labels.iter().map(width_of).sum();
         texts + 4.0 * PADDING + ARROW_WIDTH * (labels.len() - 1) as f64 - line.w
@@ -276,9 +286,9 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
 
     // If even the shortest variant is too long, the key is truncated, but never a number.
     let mut labels = (0..LEVELS)
-        .map(labels)
+        .map(labels_at)
         .find(|labels| overflow(labels) <= 0.0)
-        .unwrap_or_else(|| labels(LEVELS));
+        .unwrap_or_else(|| labels_at(LEVELS));
     let key = labels[0].text.clone();
     for letters in (MIN_LETTERS..key.chars().count()).rev() {
         if overflow(&labels) > 0.0 {

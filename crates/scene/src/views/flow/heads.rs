@@ -38,7 +38,7 @@ impl Head {
         }
     }
 
-    /// Draws the heading, and returns the x at which it ends.
+    /// Adds the heading to `shapes`, and returns the x at which it ends. It is a kind and a name, like `Topic orders`.
     fn draw(self, sheet: &mut Sheet, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
         let y = line.centre().y;
         let width = self.right - self.left;
@@ -55,6 +55,7 @@ impl Head {
         }
 
         let right = self.left + kind.width() + name.width();
+        // `leads` is the view that a click opens. The preview on the start page has no such links.
         let is_clickable = !sheet.request.choices.is_preview && right > self.left;
         if is_clickable && let Some((view, about)) = self.leads {
             let description = format!("{}: {about}", format!("{} {}", self.kind, self.name).trim());
@@ -108,7 +109,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
 
     // The group's heading gets at least five ems, even if its cards are narrower.
     let group_left = layout.cards.x.min(layout.cards.right() - 5.0 * sheet.font);
-    // The records that wait for `send()` take the place of the topic's heading.
+    // While records wait for `send()`, their count is drawn in the place of the topic's heading.
     if flow.send_backlog() == 0 {
         let kind = if flow.is_close_up && flow.view.partitions.len() == 1 {
             "Log"
@@ -130,6 +131,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
     }
 
     let output_left = output.map(|_| Output::boxes(sheet, layout).x);
+    // In a close-up, and with several groups, each card has the name of its group instead.
     if !flow.is_close_up && flow.groups.len() == 1 {
         let right = output_left.map_or(sheet.size.0, |left| left - GAP);
         group(flow, group_left, right).draw(sheet, layout.head, &mut shapes);

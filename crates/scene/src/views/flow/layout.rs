@@ -120,7 +120,9 @@ impl Layout {
         let (width, height) = sheet.size;
         let margin = spacing.margin.min((0.015 * height).floor());
         let hash_height = parts.hash_lines as f64 * hash::line_height(sheet);
+        // Side topics are the retry topics and the DLQ. Their rows are below those of the partitions.
         let all_rows = flow.view.partitions.len() + parts.side_topics;
+        // The top line has only the headings if keys are drawn, and otherwise also the producers' card.
         let head_height = if flow.has_keys {
             sheet.font + 3.0
         } else {
@@ -137,6 +139,7 @@ impl Layout {
         let rows_height = (height - around_rows).max(min_height);
         sheet.grow_to(around_rows + rows_height);
 
+        // Partitions that get no row of their own share an overview row. A pitch is the height of one row.
         let chosen = choose_rows(sheet, flow, rows_height - sides_height);
         let has_overview = chosen.len() < flow.view.partitions.len();
         let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, rows_height);
@@ -200,7 +203,7 @@ impl Layout {
         // The gate stands for the hash, between the keys and the partitions' names.
         let (keys, gate, names_x) = if flow.has_keys {
             let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
-            // Keys that stand close together fan out gracefully.
+            // The keys are `KEY_PITCH_EMS` apart and centred, but take at least `MIN_KEYS_SHARE` of the height.
             let h = (KEY_PITCH_EMS * font * sheet.focus.known_keys().len() as f64)
                 .max(MIN_KEYS_SHARE * height)
                 .min(height);
@@ -222,10 +225,10 @@ impl Layout {
             )
         };
 
-        // The widest name is `P` and the highest index.
+        // The widest name is `P` and the highest index. `max(2)` keeps the logarithm away from 0.
         let digits = (flow.view.partitions.len().max(2) - 1).ilog10() + 1;
         let names_width = font * (1.1 + 0.65 * f64::from(digits));
-        // All strips begin at the same x.
+        // All strips begin at the same x, so the names of the retry topics and the DLQ must fit left of it, too.
         let names_right = (names_x + names_width).max(parts.side_names_width);
         let names = column(names_right - names_width, names_right);
 
@@ -273,9 +276,11 @@ pub(super) fn comfortable_pitch(sheet: &Sheet) -> f64 {
     COMFORTABLE_EMS * sheet.font
 }
 
-/// Divides the height `free` among the partitions' rows, the overview and the side topics, in that order.
+/// Returns the height of each row: the chosen partitions, the overview of the others, and then the side topics (retry
+/// topics and DLQ). Together they take at most `free`.
 fn pitches(sheet: &Sheet, chosen: &[ChosenRow], has_overview: bool, side_topics: usize, free: f64) -> Vec<f64> {
     let count = chosen.len() + usize::from(has_overview) + side_topics;
+    // The rows that matter are higher than plain ones only if space is tight, or if they lag.
     let is_tight = free / (count as f64) < comfortable_pitch(sheet);
     let large_weight = if is_tight { TIGHT_WEIGHT } else { 1.0 };
     // A weight is a multiple of the height of a plain row. A row matters if it is highlighted, or has a symptom that

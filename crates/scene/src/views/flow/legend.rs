@@ -3,6 +3,7 @@
 use crate::drawing::{LegendEntry, SAMPLE, entries, log_symbols, sample_tile};
 use partitura_draw::{RecordLook, symbols};
 
+/// Returns the legend of the view *Flow*: the symbols of a log, and then its own. Each is a sample with its meaning.
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     let tile = |look| sample_tile("G", look);
     let own = entries([

@@ -64,19 +64,21 @@ struct Group<'r> {
 }
 
 impl<'r> Flow<'r> {
+    /// Collects what all parts of the picture of `topic` are drawn from, and decides which groups and details it shows.
     fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
         let shown = sheet.shown;
         let focus = sheet.focus;
         // `shown.view` may be that of a retry topic's group, but this picture needs the run's own group.
         let view = shown.own_view(sheet.run);
         let share_group = chosen_share_group(sheet);
-        // A close-up of the brokers says nothing about how to draw this view.
+        // A lesson step's close-up applies only to the view that the step is written for.
         let is_own_step = sheet
             .style
             .step
             .is_some_and(|step| step.view == Some(ViewId::Flow.name()));
         let is_close_up = is_own_step && sheet.style.details.is_close_up();
 
+        // The shown group comes first. Its `party` says whose reads are drawn: the share group's if one is chosen.
         let mut groups = vec![Group {
             focus,
             view: view.clone(),
@@ -98,7 +100,6 @@ impl<'r> Flow<'r> {
             }));
         }
 
-        // The members of a share group need the space of the keys for their many lines.
         let wants_keys = sheet.style.details.has(Detail::Keys) || sheet.style.details.has(Detail::Hash);
         let follows_records = sheet.style.details.has(Detail::Order) || sheet.style.details.has(Detail::Effects);
         Self {
@@ -107,6 +108,7 @@ impl<'r> Flow<'r> {
             symptoms: shown.marked_symptoms(),
             traffic: &sheet.run.projections().traffic,
             groups,
+            // A share group has no column of keys, because the many lines to its members need the space.
             has_keys: wants_keys && share_group.is_none(),
             names_keys: wants_keys || follows_records || is_close_up,
             share_group: share_group.map(|(_, group)| group),

@@ -38,11 +38,12 @@ fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     {
         return vec![key];
     }
-    // Outside a clip, only the user highlights a key.
+    // While the run plays freely, outside a scripted clip, only the user highlights a key.
     if sheet.style.clip_start_us.is_none() {
         return Vec::new();
     }
 
+    // The keys that the step points at, and those of the records that are named in the picture.
     let pointers = sheet.style.highlights.iter();
     let pointed_at = pointers.filter_map(|pointer| dictionary.find_key(pointer.target.key()?));
     let keys: Vec<KeyId> = pointed_at
@@ -55,7 +56,8 @@ fn highlighted_keys(sheet: &Sheet, flow: &Flow) -> Vec<KeyId> {
     keys
 }
 
-/// Returns the records that get a frame, each with its label if it has one.
+/// Returns the records that stand out with a frame, each with its label if it has one: those that the lesson step or
+/// the user points at, the latest ones with a text value, and the followed ones.
 fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
     // Once the user has sent a record of their own, no other has a name.
     match sheet.style.own_record {
@@ -70,6 +72,7 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
     let of_step: Vec<(RecordName, Option<String>)> = pointers
         .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
         .collect();
+    // When the user last operated the step's control, and so took over from the script. `None` if they have not.
     let control_used_us = sheet.style.control_used_us;
     let mut names = pointed_names(sheet, flow, &of_step, control_used_us);
 
@@ -89,8 +92,9 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
         names.extend(recent);
     }
 
-    // A followed record takes its label from its leg, the part of its way that is animated. It sets off before the run
-    // knows its value, and a wrong answer has none of the step's labels.
+    // Add the followed records that have no name yet, while they are on their way or the step names records. Their
+    // label comes from their leg (the animated part of their way), because they set off before the run knows their
+    // value, and because the step's labels do not apply after a wrong answer.
     for leg in sheet.legs() {
         let is_pointed_at = !of_step.is_empty() && control_used_us.is_none();
         if (leg.time.end > sheet.now || is_pointed_at) && names.iter().all(|(id, _)| *id != leg.record) {
@@ -102,7 +106,8 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
     names
 }
 
-/// Returns the names of the records that the lesson points at, and of the one that the user has selected.
+/// Returns the names of the records that the lesson points at, and of the one that the user has selected. `of_step` has
+/// all records that the step highlights at any time, and `control_used_us` is when the user last operated its control.
 fn pointed_names(
     sheet: &Sheet,
     flow: &Flow,
@@ -124,6 +129,7 @@ fn pointed_names(
         .records
         .iter()
         .chain(of_step.iter().filter(predates_control));
+    // The selection is not shown while results are hidden, as during an open question.
     let selected = if sheet.style.hides_results {
         None
     } else {

@@ -46,7 +46,7 @@ pub fn command(group: &str, members: bool) -> String {
     format!("kafka-consumer-groups --describe --group {group}{members}")
 }
 
-/// The offsets and the lag of each partition.
+/// Returns the table that `kafka-consumer-groups.sh --describe` prints: the offsets and the lag of each partition.
 pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
     let row = |partition: &GroupPartitionView| {
         let owner = group
@@ -82,7 +82,8 @@ pub fn lags(group: &GroupView) -> Vec<String> {
     group.partitions.iter().map(lag).collect()
 }
 
-/// The members and their partitions.
+/// Returns the table that `kafka-consumer-groups.sh --describe --members --verbose` prints: the members and their
+/// partitions.
 pub fn members(group: &GroupView, topic: &str) -> DescribeTable {
     let row = |member: &MemberView| {
         let [id, host, client] = member_columns(group, Some(member));
@@ -148,6 +149,7 @@ impl DescribeTable {
         let width_of = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let cells = cells.map(|cell| cell.chars().count());
+            // The numeric columns have the minimum widths of Kafka's `ConsumerGroupCommand`.
             let min_width = match self.columns[column] {
                 "PARTITION" => 10,
                 "CURRENT-OFFSET" | "LOG-END-OFFSET" | "LAG" | "#PARTITIONS" => 15,

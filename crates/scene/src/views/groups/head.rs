@@ -52,6 +52,7 @@ pub fn metrics(
         None => ("no coordinator".to_owned(), UNKNOWN.to_owned()),
     };
     let mut state_metric = metric("state", "State", state, members);
+    // An empty state is unknown, which is no reason for a warning.
     state_metric.is_bad = !matches!(group.state, "Stable" | "");
 
     let assignor = if is_consumer_protocol {
@@ -128,6 +129,7 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
     let Some(last) = history.rebalances().next_back() else {
         return metric("stopped", NAME, UNKNOWN, "");
     };
+    // `had_work` counts the members that had partitions when the rebalance began. Only those can be stopped.
     let stops = history.stops_of(last, now);
     if stops.had_work == 0 {
         return metric("stopped", NAME, UNKNOWN, "all were idle");
@@ -181,7 +183,8 @@ const ALL: [(&str, &str); 5] = [
 ];
 const KIP_848: &str = "KIP-848";
 
-/// The four classic assignors and KIP-848, in a fixed order. The run uses one of them.
+/// Returns the four classic assignors and KIP-848, in a fixed order. Each has a `Trial`: the settings that replay the
+/// run with it, in place of the current one.
 pub fn assignor_options(run: &Run) -> Vec<AssignorOption> {
     let protocol = Setting::GROUP_PROTOCOL;
     let strategy = Setting::PARTITION_ASSIGNMENT_STRATEGY;

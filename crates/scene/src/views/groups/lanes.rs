@@ -142,15 +142,15 @@ pub(crate) fn of_members(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<C
 
         let mut notes = Vec::new();
         notes.extend(member.instance.clone());
-        // For a member that is not working, the symptom would only repeat its state.
+        // `mark` is the member's symptom. For a member that is not working, it would only repeat its state.
         let symptom = if member.does == MemberActivity::Working {
             member.mark.clone()
         } else {
             None
         };
         // A symptom replaces the plain state of a working member.
-        let (working, _) = member_state(MemberActivity::Working);
-        if symptom.is_none() || member.state != working {
+        let (working_label, _) = member_state(MemberActivity::Working);
+        if symptom.is_none() || member.state != working_label {
             notes.push(member.state.clone());
         }
 
@@ -180,6 +180,7 @@ pub(crate) fn of_members(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<C
 
 /// Lays out a lane for each partition. `top` is the upper edge of the first lane.
 pub(crate) fn of_partitions(history: &ChartHistory, axis: &Axis, top: f64) -> Vec<ChartLane> {
+    // A bar needs 10 pixels for its label.
     let height = bar_height(history.partitions.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
@@ -278,7 +279,8 @@ fn row<'s>(
         };
         let (ink, name) = ink_of(span);
         let previous = bars.get_mut(row_start..).and_then(<[OwnershipBar]>::last_mut);
-        // Periods that are too short to show apart share a bar.
+        // Periods that are too short to show apart share a bar: the span would add less than a pixel to the previous
+        // bar, and begins within two pixels of that bar's start.
         if let Some(previous) = previous
             && right - (previous.x + previous.w) < PIXEL
             && left - previous.x < 2.0 * PIXEL
@@ -312,7 +314,8 @@ fn title(span: &OwnershipSpan, name: &str) -> String {
     format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
 }
 
-/// Returns the periods in which a partition had no owner, after it was first assigned.
+/// Returns the periods in which a partition had no owner, after it was first assigned. `spans` has its ownership
+/// periods, sorted by their start. Gaps narrower than a pixel are left out.
 fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<UnownedGap> {
     let mut gaps = Vec::new();
     let mut unowned_since = None;
@@ -336,6 +339,7 @@ fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -
         if let Some(since_us) = unowned_since.filter(|since_us| *since_us < span.from_us) {
             add_gap(since_us, span.from_us);
         }
+        // Spans can overlap, so an earlier one may end later than this one.
         unowned_since = unowned_since.max(Some(span.until_us));
     }
 

@@ -58,10 +58,11 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
     let mut bounds = Rect::new(band.x, chart.top - 4.0, band.w, chart.bottom - chart.top + 4.0);
     sheet.back.push(ink.fill().faded(0.17).rect(bounds, 0.0));
     if let Some(label) = &band.label {
-        // The line of an upper label reaches down to its band.
+        // A vertical line joins the label to its band, so the frame reaches down through the rows below the label's.
         let height = ROW * f64::from(label.row + 1);
         let frame = Rect::new(label.x, chart.top - 6.0 - height, label.w, height);
-        let line = |y: f64, text: &str| match label.is_left {
+        // A label that extends to the left of its band is right-aligned.
+        let text_line = |y: f64, text: &str| match label.is_left {
             true => text_at(frame.right() - 6.0, frame.y + y, 10.5, text).end(),
             false => text_at(frame.x + 6.0, frame.y + y, 10.5, text),
         };
@@ -70,8 +71,8 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
             ink.stroke(2.0)
                 .flat()
                 .path(PathData::lines(&[(x, frame.y), (x, frame.bottom())])),
-            Ink::Text.text(line(7.0, &label.first)),
-            Ink::Soft.text(line(21.0, &label.second)),
+            Ink::Text.text(text_line(7.0, &label.first)),
+            Ink::Soft.text(text_line(21.0, &label.second)),
         ]);
         // The label takes the clicks in place of the band.
         bounds = Rect { h: ROW, ..frame };
@@ -82,7 +83,8 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
         .value = Some(band.generation.into());
 }
 
-/// Draws a lane with its name, its states, its gaps and its bars. Those that are wide enough get a tooltip.
+/// Draws a lane: a separator below it, the strip of a member's states, the gaps without an owner, the bars of
+/// ownership, and its name. The bars and gaps that are wide enough get a tooltip.
 fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
     let bottom = lane.y + lane.h + 4.0;
     let mut shapes = vec![
@@ -93,7 +95,7 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
     shapes.extend(
         lane.strip
             .iter()
-            .map(|one| state(Rect::new(one.x, lane.y, one.w, STRIP), one.does)),
+            .map(|segment| state(Rect::new(segment.x, lane.y, segment.w, STRIP), segment.does)),
     );
     shapes.extend(lane.gaps.iter().flat_map(gap));
     shapes.extend(lane.bars.iter().flat_map(bar));
@@ -140,6 +142,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
             .collect();
     };
 
+    // The lane of a member has the consumer's symbol in place of a title.
     let status = match activity {
         _ if lane.is_crashed => ConsumerStatus::Crashed,
         MemberActivity::Working => ConsumerStatus::Works,
@@ -160,6 +163,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     } else {
         symbol.ink()
     };
+    // The notes stand right of the symbol, one below the other.
     let line =
         |(note, index): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(index), 10.0, note);
     shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
@@ -194,7 +198,8 @@ fn bar(bar: &OwnershipBar) -> Vec<Shape> {
     shapes
 }
 
-/// Returns the bar of an ownership period, with a symbol at its right end for how the period ended.
+/// Returns the bar of an ownership period, with a symbol at its right end for how the period ended: a vertical line
+/// if revoked, a zigzag if lost, a cross after a crash, and a square after a close.
 fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
     let right_end = Point::new(rect.right(), rect.centre().y);
     let half_height = rect.h / 2.0 + 1.0;
@@ -207,12 +212,12 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
             &[(0.0, -1.0), (0.0, 1.0)],
         ))),
         SpanEnd::Lost => {
-            let broken = PathData::scaled_lines(
+            let zigzag = PathData::scaled_lines(
                 right_end,
                 half_height,
                 &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)],
             );
-            shapes.push(Ink::Warn.stroke(2.0).path(broken));
+            shapes.push(Ink::Warn.stroke(2.0).path(zigzag));
         }
         SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(right_end, half_height.min(7.0), Ink::Bad)),
         SpanEnd::Closed => shapes.push(

@@ -50,6 +50,8 @@ impl GroupsScene {
             topic: focus.topic_id(),
         };
         let chart = ChartHistory::from_run(run, view, symptoms, ChartWindow::default());
+        // The snapshot has offsets and assignments only for the shown topic. For a group that reads another one, the
+        // assignments come from the chart's history.
         let reads_shown_topic = group.id == focus.group().name();
         Self {
             mark: SymptomMark::from_worst(symptoms),
@@ -87,6 +89,7 @@ fn members_elsewhere(group: &GroupView, history: &ChartHistory, naming: &Labels)
 /// Builds the member `consumer` of the chart, without its symptom. `view` is `None` if the snapshot does not have it.
 fn chart_member(consumer: u8, activity: MemberActivity, view: Option<&ConsumerView>, group: &GroupView) -> ChartMember {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
+    let (activity_name, _) = member_state(activity);
     // A notice about the process, such as a crash, replaces the name of the member's activity. Joining does not.
     let status = view
         .map(ProcessStatus::from_consumer)
@@ -99,7 +102,7 @@ fn chart_member(consumer: u8, activity: MemberActivity, view: Option<&ConsumerVi
         is_crashed: status == Some(ProcessStatus::Crashed),
         state: status
             .and_then(ProcessStatus::notice)
-            .unwrap_or_else(|| member_state(activity).0.to_owned()),
+            .unwrap_or_else(|| activity_name.to_owned()),
         does: activity,
         mark: None,
     }
@@ -158,7 +161,7 @@ pub struct ChartHistory {
 }
 
 impl ChartHistory {
-    /// The history of the group in `view`.
+    /// Builds the chart's data for the group in `view`, with marks for the `symptoms` of its members and partitions.
     pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
         let focus = run.focus();
         let group = &view.group;
@@ -185,10 +188,12 @@ impl ChartHistory {
                 naming.partition(partition)
             })
         });
+        // A group without a history has the default chart, which needs these too.
         chart.now_us = view.now_us;
         chart.window = window;
         chart.is_modern = group.protocol == "consumer";
         chart.drop_departed_members();
+        // An outage is a time in which no broker runs.
         chart.wait_during(run.projections().watch.outages());
 
         let of_topic = chart
@@ -298,6 +303,7 @@ impl ChartHistory {
         periods.retain(|period| period.activity != MemberActivity::Working || period.from_us < period.until_us);
         self.state_periods = periods;
 
+        // If an outage is still going on, the present state of the members changes too.
         if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
             for member in self
                 .members

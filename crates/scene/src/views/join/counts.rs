@@ -49,6 +49,8 @@ fn total(app: Focus, tasks: &[Task], key: KeyId) -> u64 {
     }
 }
 
+/// Draws a bar for each key that a task has counted, and a bracket that links the parts of a count that is split
+/// across tasks.
 pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
     let bars = CountScale::new(app, tasks);
     for task in tasks {
@@ -86,6 +88,7 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
 
 /// Draws a key's count in one task. If the key's `total` is higher, the rest is a dashed outline.
 fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<Shape> {
+    // `bars.part(line, from, to)` is the part of the line that stands for the counts `from..to`.
     let line = placed.rect;
     let count = placed.line.count;
     let palette = &sheet.shown.palette;
@@ -123,6 +126,8 @@ fn bar(sheet: &Sheet, bars: CountScale, placed: &PlacedLine, total: u64) -> Vec<
     let ink = if is_dimmed { Ink::Soft } else { Ink::Text };
     let name = text_at(unit_cell.x - 6.0, y, font, palette.text(placed.key)).strong_if(!is_dimmed);
     shapes.push(ink.text(name.end().fit(unit_cell.x - line.x - 6.0)));
+    // The count follows the outline of the total, which a dimmed key does not have. It is abbreviated if it would
+    // reach the symbol.
     let x = bars.part(line, 0, if is_dimmed { count } else { total }).right() + 5.0;
     let count_text = if is_partial && !is_dimmed {
         format!("{count} of {total}")

@@ -73,9 +73,11 @@ struct Sightings {
 type Seen = ShortMap<(bool, RecordId), Sightings>;
 
 impl Journeys {
+    /// Works out the path of each recent record of the stream and of the table: its stops, and when the picture shows
+    /// it at each.
     pub(super) fn new(sheet: &Sheet, topology: &Topology) -> Self {
-        // Collects the stops of each record, keyed by whether it is a row of the table, and by its id. A record that is
-        // processed in the origin topic goes on to the repartition, and any other ends at its task.
+        // Collect the stops of each record, keyed by whether it is a row of the table, and by its id. The origin topic
+        // is the input of the repartition, so a record that is processed there goes on. Any other ends at its task.
         let mut seen = Seen::new();
         for (role, topic) in topology.topics() {
             read_logs(&mut seen, role, topic);
@@ -94,6 +96,7 @@ impl Journeys {
         }
 
         let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
+        // A leg is the move from one stop to the next. It takes a fixed wall-clock time, here turned into virtual time.
         let animated_leg_us = (LEG_US * sheet.speed) as Micros;
         // At a high rate, records are not animated, and appear at their stops at once.
         let leg_us = if rate as f64 * sheet.speed > MAX_PER_S {
@@ -112,6 +115,7 @@ impl Journeys {
             all: seen.into_iter().map(journey).collect(),
             now: sheet.now,
             leg_us,
+            // An edge stays active for this long after a record has passed, even without animation.
             afterglow_us: animated_leg_us,
         }
     }

@@ -33,8 +33,8 @@ pub(super) fn lay_out<'w>(
             let Some(bounds) = layout.strip(role, index) else { break };
             let log = replica.log();
             let stop = Stop::Lane(role, index);
-            // Returns the offset of the first recent record whose journey, its way through the picture, is wanted, or
-            // else the log's end.
+            // A record's journey is its animated way from stop to stop, which lags behind the run. This returns the
+            // offset of the first recent record whose journey matches, or else the log's end.
             let first_offset = |is_wanted: &dyn Fn(&Journey) -> bool| {
                 let journey = |record: &StoredRecord| journeys.of(role == TopicRole::Table, record.id);
                 let found = newest(log).find(|record| journey(record).is_some_and(is_wanted));
@@ -42,6 +42,7 @@ pub(super) fn lay_out<'w>(
             };
             // The strip ends before the first record whose tile is still on its way here.
             let end = first_offset(&|journey| journeys.is_due_at(journey, stop));
+            // The cursor stands before the first record whose tile has not set off for its next stop.
             let has_left = |journey: &Journey| journeys.legs(journey).iter().any(|(from, ..)| *from == stop);
             let cursor = first_offset(&|journey| !has_left(journey)).min(end);
             let content = StripContent {
@@ -82,13 +83,14 @@ impl Scene<'_> {
     }
 }
 
+/// Draws each partition's log with its cursor. The records before the cursor are drawn as read.
 pub(super) fn draw(sheet: &mut Sheet, lanes: &[Lane]) {
-    // The tasks have the names of the keys.
+    // The tasks' cards spell out the keys, so a tile may show only a key's initial.
     sheet.lists_keys = true;
     for lane in lanes {
         let id = format!("lane-{:?}-{}", lane.role, lane.index);
         sheet.log(&LogPicture {
-            // A named record has a tile of its own, which follows it to its task.
+            // A highlighted record's name is on the tile that travels to its task, and not on the one in the log.
             shows_names: false,
             look: &|record| RecordLook::read_if(record.offset < lane.cursor),
             ..LogPicture::new(&id, lane.log, &lane.strip)

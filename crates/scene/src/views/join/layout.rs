@@ -45,28 +45,31 @@ impl JoinLayout {
         let space = sheet.size.1.max(min_height) - top - 4.0;
         let max_lanes = ((space / MIN_BAND) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
         let tasks = topology.task_count().clamp(1, max_lanes);
+        // A single task may be as high as two.
         let height = space.min(f64::from(tasks.max(2)) * MAX_BAND);
         let body = Rect::new(5.0, top + (space - height) / 2.0, sheet.size.0 - 10.0, height);
 
-        // The relative widths of a producer's fan-out, a topic, a repartition, a link and the tasks.
-        let [fan, lane, cross, link, card] = if sheet.is_narrow() {
+        // The relative widths of the edges from a producer, a topic, the repartition, the edges to the tasks, and the
+        // tasks' cards.
+        let [fan_out, lane, repartition, link, card] = if sheet.is_narrow() {
             [0.25, 1.5, 1.2, 0.4, 4.1]
         } else {
             [0.5, 1.7, 1.4, 0.55, 3.3]
         };
         let before = if topology.repartition.is_some() {
-            [lane, cross]
+            [lane, repartition]
         } else {
             [0.0; 2]
         };
         let after = if topology.table.is_some() {
-            [link, lane, fan]
+            [link, lane, fan_out]
         } else {
             [0.3, 0.0, 0.0]
         };
-        // From left to right. The repartition and the table get no width if the topology has none.
+        // From left to right: the stream, possibly through a repartition, then the tasks, then the table. Without a
+        // table, only a margin follows the tasks.
         let shares = [
-            fan, before[0], before[1], lane, link, card, after[0], after[1], after[2],
+            fan_out, before[0], before[1], lane, link, card, after[0], after[1], after[2],
         ];
         let unit = body.w / shares.iter().sum::<f64>();
         // Each column is its left edge and its width.
@@ -77,7 +80,9 @@ impl JoinLayout {
             x += share * unit;
         }
 
-        let [_, origin, cross, input, _, card, _, table, _] = columns;
+        let [_, origin, repartition, input, _, card, _, table, _] = columns;
+        let (repartition_x, repartition_width) = repartition;
+        let (_, input_width) = input;
         let topics = topology.topics().map(|(role, topic)| {
             let column = match role {
                 TopicRole::Origin => origin,
@@ -92,9 +97,13 @@ impl JoinLayout {
             card,
             tasks,
             // The centre and the side length of the symbol.
-            repartition: (cross.0 + cross.1 / 2.0, (0.36 * cross.1).min(64.0)),
+            repartition: (
+                repartition_x + repartition_width / 2.0,
+                (0.36 * repartition_width).min(64.0),
+            ),
+            // A record's tile takes at most about a quarter of a band's height, and less than half of a lane's width.
             tile: (0.24 * height / f64::from(tasks.max(3)))
-                .min(0.42 * input.1)
+                .min(0.42 * input_width)
                 .clamp(15.0, 34.0),
         }
     }
@@ -121,8 +130,8 @@ impl JoinLayout {
         Some(lanes.reduce(|all, lane| all.union(&lane))?.inset(-4.0))
     }
 
-    /// Returns the bounds of a stop, or `None` if it is not drawn. A lane that the application reads is level with its
-    /// task.
+    /// Returns the bounds of a stop on a record's path, or `None` if it is not drawn. A lane that the application reads
+    /// is level with its task.
     pub(super) fn bounds(&self, stop: Stop) -> Option<Rect> {
         match stop {
             // A topic's producer is a point on the picture's edge: on the right for the table, otherwise on the left.
@@ -136,11 +145,10 @@ impl JoinLayout {
             }
             Stop::Lane(role, index) => {
                 let (column, lanes) = self.topic(role).filter(|(_, lanes)| index < *lanes)?;
-                let band = self.band(
-                    column,
-                    index,
-                    if role == TopicRole::Origin { lanes } else { self.tasks },
-                );
+                // The origin topic is read by the repartition, so its lanes need not line up with the tasks.
+                let band_count = if role == TopicRole::Origin { lanes } else { self.tasks };
+                let band = self.band(column, index, band_count);
+                // A lane has space for a tile, and for the partition's label above it.
                 let height = (self.tile + 38.0).min(band.h - 10.0);
                 Some(around(band.centre(), band.w, height))
             }

@@ -42,9 +42,9 @@ pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
     })
 }
 
-/// Builds a task's lines from its state store, whose entries are of the kind `state`. `processed` lists the task's
-/// latest records, oldest first, each with whether it has arrived in the picture. Those that have not are already in
-/// the store, so they are subtracted.
+/// Builds the lines on a task's card, one for each key and kind. The entries of its `store` are of the kind `state`:
+/// table rows or counts. `processed` lists the task's latest records, oldest first, each with whether its tile has
+/// arrived at the task. The picture lags behind the store, so the effect of a record that has not is subtracted.
 pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: &[(&'j Journey, bool)]) -> Lines<'j> {
     let mut lines = Lines::new();
     for ((_, key), count) in store.into_iter().flat_map(|store| &store.counts) {
@@ -52,7 +52,7 @@ pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: 
     }
     for (journey, has_arrived) in processed.iter().copied() {
         let Some(kind) = kind_of(journey) else { continue };
-        let key = journey.id.0;
+        let (key, _) = journey.id;
         // A table row or a counted record has changed the store. Take that back until it arrives, unless an earlier row
         // of its key is already shown.
         if journey.is_row || kind == LineKind::Count {
@@ -63,7 +63,8 @@ pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: 
             }
             continue;
         }
-        // A hand-written join also finds the rows of its consumer's other tasks.
+        // What remains is a stream record that was joined, found no row, or was dropped. Even a joined one may have no
+        // line yet, because a hand-written join also finds the rows of its consumer's other tasks.
         let line = lines.or_default((kind, key));
         if has_arrived {
             line.record = Some(journey);

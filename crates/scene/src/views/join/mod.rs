@@ -39,6 +39,8 @@ pub(crate) fn applies(world: &World) -> bool {
     world.setup().groups.iter().any(topology::has_state_by_key)
 }
 
+/// Draws the view *Join* from back to front: the edges and the routes of highlighted keys, the topics, the tasks, and
+/// the moving records.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let Some(topology) = Topology::find(sheet.focus) else {
         return sheet.nothing_to_show("No application of this run joins or counts.");

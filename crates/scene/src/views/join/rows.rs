@@ -21,14 +21,12 @@ impl LineLayout {
     /// Divides a line into a symbol, the record and the table row, from left to right. On a narrow line the record
     /// gives up space to the row.
     pub(super) fn new(line: Rect) -> Self {
+        // The side of the symbol. The `max` keeps the upper limit above the lower one, or `clamp` would panic.
         let symbol = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
+        // The gaps take 6 pixels before the record, and 4 before the row.
         let rest = line.w - symbol - 10.0;
-        let record = Rect::new(
-            line.x + symbol + 6.0,
-            line.y,
-            rest * if rest > 180.0 { 0.43 } else { 0.27 },
-            line.h,
-        );
+        let record_share = if rest > 180.0 { 0.43 } else { 0.27 };
+        let record = Rect::new(line.x + symbol + 6.0, line.y, rest * record_share, line.h);
         Self {
             symbol: around(Point::new(line.x + symbol / 2.0, line.centre().y), symbol, symbol),
             record,
@@ -46,6 +44,8 @@ pub(super) fn reading(sheet: &Sheet, key: KeyId, journey: Option<&Journey>) -> S
     }
 }
 
+/// Draws the lines of a join on each task's card. If a record has missed its table row because another task has that
+/// row, a dashed line links the two.
 pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
     for task in tasks {
         let mut shapes = Vec::new();
@@ -71,7 +71,8 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
     sheet.layer("gaps", shapes);
 }
 
-/// Returns the shapes of a line, except the record itself, which is drawn with the moving records.
+/// Returns the shapes of a line on a task's card: the key's table row or its absence, and a tick or a cross. The
+/// stream record itself is drawn with the moving records.
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let layout = LineLayout::new(placed.rect);
     let line = &placed.line;
@@ -85,13 +86,14 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
         label.strong().middle().fit_parts(row.w - 4.0)
     };
     let mut shapes = Vec::new();
-    let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
+    let fault_ink = sheet.shown.ink_of(IntendedSymptom::Dropped);
     match (placed.kind, line.record) {
         // A table row shows once it, or a record that was joined with it, has arrived at the task. Such a record gets a
         // tick.
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.push(colour.fill().record(row));
-            shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
+            let row_text = reading(sheet, placed.key, line.row);
+            shapes.push(Ink::OnKey.text(label(row_text)));
             if record.is_some() {
                 shapes.extend(tick_symbol(symbol_centre, symbol_radius));
             }
@@ -99,11 +101,11 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
         (LineKind::Miss | LineKind::Dropped, Some(_)) => {
             let is_miss = placed.kind == LineKind::Miss;
             if is_miss {
-                shapes.push(fault.fill().faded(0.12).record(row));
-                shapes.push(symbols::empty_slots([row], fault));
+                shapes.push(fault_ink.fill().faded(0.12).record(row));
+                shapes.push(symbols::empty_slots([row], fault_ink));
             }
-            shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
-            shapes.extend(cross_symbol(symbol_centre, symbol_radius, fault));
+            shapes.push(fault_ink.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
+            shapes.extend(cross_symbol(symbol_centre, symbol_radius, fault_ink));
         }
         _ => {}
     }
@@ -125,11 +127,13 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
     sheet.hotspot(id, placed.rect, description, Click::NOTHING);
 }
 
-/// Returns a dashed line from the hole of an unjoined record to the matching row in another task.
+/// Returns a dashed line from the empty slot where a record found no row to that `row` in another task, and a frame
+/// around the row.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     let hole = LineLayout::new(miss.rect).row;
     let row = LineLayout::new(row.rect).row.inset(-2.5);
+    // The line leaves both to the right, and runs vertically at this x.
     let x = row.right() + (0.036 * sheet.size.0).max(11.0);
     let corners = [
         Point::new(hole.right(), hole.centre().y),

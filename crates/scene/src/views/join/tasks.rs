@@ -45,7 +45,7 @@ impl<'j> Task<'j> {
     }
 }
 
-/// The tasks that are drawn.
+/// Lays out the card of each stream task that is drawn, with a line for each of its keys that fits.
 pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
     let stored_kind = if scene.topology.table.is_some() {
         LineKind::Row
@@ -64,6 +64,7 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         };
         let mut task_lines: Vec<_> = lines(store, stored_kind, &processed).into_iter().collect();
 
+        // The lines fill the card below its title.
         let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
         let margin = (0.03 * rect.w).min(12.0);
         let bounds = Rect::new(rect.x + margin, rect.y + top, rect.w - 2.0 * margin, rect.h - top - 2.0);
@@ -110,16 +111,17 @@ fn owner(app: Focus<'_>, index: u16) -> Option<(u8, &ConsumerApp)> {
     })
 }
 
+/// Draws the stream application: its heading, a card for each task, and the joined rows or the counts on the cards.
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     let app = scene.topology.app;
     let is_join = scene.topology.table.is_some();
-    let Some(all) = tasks.iter().map(|task| task.rect).reduce(|all, rect| all.union(&rect)) else {
+    let Some(bounds) = tasks.iter().map(|task| task.rect).reduce(|all, rect| all.union(&rect)) else {
         return;
     };
     let name = app.group().name();
     let metrics = app.stream();
     let verb = if is_join { "joins" } else { "counts" };
-    let shapes = heading(sheet, scene, (all.centre().x, all.w - 20.0), name, verb);
+    let shapes = heading(sheet, scene, (bounds.centre().x, bounds.w - 20.0), name, verb);
     sheet.layer("application", shapes);
     let description = match metrics.refusal {
         Some(refusal) => {
@@ -131,10 +133,11 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             let missed = grouped(metrics.unjoined);
             format!("{name} has joined {joined}, and found no row for {missed}.")
         }
+        // Without a key, `counts` returns the total of each state store.
         None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
     };
-    sheet.part(name, all, description, Click::NOTHING);
-    sheet.target(Target::Group, all);
+    sheet.part(name, bounds, description, Click::NOTHING);
+    sheet.target(Target::Group, bounds);
     for task in tasks {
         draw_card(sheet, task, is_join, metrics.refusal.is_some());
     }
@@ -147,10 +150,14 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
 fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let rect = task.rect;
     let font = sheet.font;
-    let mut shapes = match task.consumer {
-        None if !is_refused => vec![symbols::empty_card(rect)],
-        consumer => card(rect, consumer.is_none(), None),
+    let mut shapes = if task.consumer.is_none() && !is_refused {
+        vec![symbols::empty_card(rect)]
+    } else {
+        let is_down = task.consumer.is_none();
+        card(rect, is_down, None)
     };
+
+    // The title line has the consumer's symbol, and its name right of that.
     let name = task
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));

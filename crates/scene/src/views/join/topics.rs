@@ -33,11 +33,11 @@ pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
             } else {
                 Stop::Task(index)
             };
-            for ends in [(from, Stop::Lane(role, index)), (Stop::Lane(role, index), to)] {
+            for (start, end) in [(from, Stop::Lane(role, index)), (Stop::Lane(role, index), to)] {
                 let width = traffic
-                    .get(&ends)
+                    .get(&(start, end))
                     .map_or(0.0, |count| (3.0 * f64::from(*count).sqrt()).min(14.0));
-                let course = scene.layout.course(ends.0, ends.1);
+                let course = scene.layout.course(start, end);
                 shapes.extend(course.into_iter().flat_map(|course| sheet.edge(&[course], width)));
             }
         }
@@ -45,6 +45,7 @@ pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
     sheet.layer("edges", shapes);
 }
 
+/// Draws the frame of each topic, and the card of the application that repartitions the stream, if there is one.
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
     for (role, topic) in scene.topology.topics() {
         if let Some(frame) = scene.layout.frame(role) {
@@ -95,6 +96,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
             format!("P{index}"),
         );
         shapes.push(Ink::Text.text(label.strong()));
+        // A partition target has no topic, so it always means one of the shown topic.
         if topic.topic == sheet.focus.topic {
             sheet.target(Target::Partition(index), rect);
         }
@@ -130,8 +132,10 @@ pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &s
         let label = label.at(centre_x.min(sheet.size.0 - half).max(half), y);
         if is_name { Ink::Text } else { Ink::Soft }.text(label)
     };
-    if bottom < 2.0 * font + 3.0 || sheet.is_narrow() {
-        return vec![line(bottom, name, true)];
+    let name_line = |y: f64| line(y, name, true);
+    let lacks_second_line = bottom < 2.0 * font + 3.0 || sheet.is_narrow();
+    if lacks_second_line {
+        return vec![name_line(bottom)];
     }
-    vec![line(bottom - font - 3.0, name, true), line(bottom, detail, false)]
+    vec![name_line(bottom - font - 3.0), line(bottom, detail, false)]
 }

@@ -33,9 +33,10 @@ pub(super) fn has_state_by_key(group: &GroupSetup) -> bool {
 }
 
 impl<'w> Topology<'w> {
-    /// Finds an application with state by key. Tries the shown group, then the readers of its output, then all groups
-    /// of the run.
+    /// Finds an application that joins, or counts by key. Tries the shown group, then the readers of its output, then
+    /// all groups of the run.
     pub(super) fn find(shown: Focus<'w>) -> Option<Self> {
+        // A `Focus` is one group on one topic, so a group occurs once for each topic that it reads.
         let all = || shown.world().topics().flat_map(Focus::groups);
         let readers = all().filter(|reader| shown.group().application.has_output_to(&reader.topic().name));
         let mut candidates = [shown].into_iter().chain(readers).chain(all());

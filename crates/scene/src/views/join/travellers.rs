@@ -15,7 +15,8 @@ use partitura_engine::base::ShortMap;
 /// The maximum number of records drawn in flight at once, not counting highlighted records.
 const MAX: usize = 40;
 
-/// Draws each record that travels, rests in a task or is pointed at, at its place on its latest leg.
+/// Draws the tile of each record that is moving, is shown on a task's card, or is highlighted. It lies on the record's
+/// latest leg, the move from one stop to the next. At most `MAX` records are drawn just because they move.
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     let bars = CountScale::new(scene.topology.app, tasks);
     let mut travellers_left = MAX;
@@ -49,6 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
                     start.centre(),
                 )
             }
+            // The way is not drawn, so the tile appears at its destination.
             None => (end, end.centre()),
         };
         let tile = tile(sheet, journey, within(rect, (sheet.size.0, scene.layout.body.bottom())));
@@ -83,7 +85,9 @@ fn bounds_at(scene: &Scene, tasks: &[Task], bars: CountScale, journey: &Journey,
         Stop::Lane(role, index) => scene.cell_of(journey, role, index),
         Stop::Task(index) => {
             let task = tasks.iter().find(|task| task.index == index)?;
-            let Some(placed) = task.line(kind_of(journey)?, journey.id.0) else {
+            let (key, _) = journey.id;
+            // The card has lines only for the keys that fit. A record of another key lands in its centre.
+            let Some(placed) = task.line(kind_of(journey)?, key) else {
                 return Some(small(task.rect.centre()));
             };
             let count = placed.line.count;
@@ -101,17 +105,19 @@ fn bounds_at(scene: &Scene, tasks: &[Task], bars: CountScale, journey: &Journey,
 /// Draws the edges that records of the highlighted keys have taken, in the keys' colours, so that their routes stay
 /// visible.
 pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
+    // For each key and edge: the furthest that a record has come along it, from 0 to 1.
     let mut taken = ShortMap::new();
     let featured_keys = sheet.shown.palette.highlighted_keys();
     let is_highlighted = |journey: &&Journey| {
-        let key = journey.id.0;
+        let (key, _) = journey.id;
         // A simplified picture has trails for its highlighted keys, unless others are pointed at, which dims them.
         let is_featured = !sheet.is_dimmed(key) && sheet.style.is_simplified && featured_keys.contains(&key);
         is_featured || is_named(sheet, journey)
     };
     for journey in scene.journeys.all.iter().filter(is_highlighted) {
+        let (key, _) = journey.id;
         for (from, to, progress) in scene.journeys.legs(journey) {
-            let furthest: &mut f64 = taken.or_default((journey.id.0, from, to));
+            let furthest: &mut f64 = taken.or_default((key, from, to));
             *furthest = furthest.max(progress);
         }
     }

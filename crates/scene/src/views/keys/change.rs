@@ -61,6 +61,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
             from_to: (before, after),
         })
     };
+    // List the heaviest keys that move.
     let top = keys.top(LOOKED_AT).into_iter().enumerate();
     let rows: Vec<MoveRow> = top.filter_map(row).take(LISTED).collect();
     let keys_permille = (u128::from(moved.keys) * 1000)
@@ -68,6 +69,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
         .unwrap_or(0) as u32;
 
     let expected = percent_exact(u64::from(moved.expected_permille));
+    // Explain the share of keys that the two partition counts alone would predict to move.
     let why = if moved.expected_permille == 0 {
         None
     } else if moved.only_into_new() {
@@ -92,7 +94,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyIndex, usize) ->
     }
 }
 
-/// Says what it does to order, joins and state stores if `moved` of `all` keys get another partition.
+/// Describes what a change from `from` to `to` partitions breaks, if `moved` of `all` keys get another partition.
 fn breaks(moved: u64, all: u64, from: u32, to: u32) -> String {
     if from == to {
         return "Nothing changes.".to_owned();

@@ -100,6 +100,7 @@ fn who(clients: &[Client]) -> String {
     if names.is_empty() {
         names = clients.iter().map(|client| client.library.name.to_owned()).collect();
     }
+    // A library can be listed with several settings in a row.
     names.dedup();
     let more = names.len().saturating_sub(NAMED);
     names.truncate(NAMED);
@@ -141,7 +142,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
         return (false, text.to_owned());
     }
 
-    // The partition that most clients choose comes first.
+    // Sort in descending order, so that the partition that most clients choose comes first.
     sort_by_key(&mut others, |placement| usize::MAX - placement.clients.len());
     others.truncate(MAX_OTHER_PARTITIONS);
     let describe = |placement: &ClientPlacement| {

@@ -78,6 +78,7 @@ pub fn metrics(
 ) -> LoadMetrics {
     let observed = in_file.and_then(|key_partitions| key_partitions.shares(keys, partitions));
     let shares = observed.unwrap_or_else(|| shares(keys, partitions));
+    // A file can have more partitions than were asked for.
     let partitions = shares.partitions.len() as u32;
     let partitions_of_key = |key: KeyIndex| match in_file {
         Some(key_partitions) => key_partitions.of(key).collect(),
@@ -115,6 +116,7 @@ pub fn metrics(
         }
     }
 
+    // The list of the heaviest keys, whose bars are relative to the first one.
     let heaviest = top.first().map_or(1, |key| keys.tally(*key).weight.max(1));
     let top_key = |(rank, key): (usize, &KeyIndex)| {
         let weight = keys.tally(*key).weight;

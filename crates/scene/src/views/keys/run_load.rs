@@ -110,14 +110,15 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
                 "1.5" => 3,
                 _ => 4,
             };
-            // This is fixed-point arithmetic: the shift under the root keeps 16 binary places. It scales all weights
-            // alike.
+            // The weight is `ONE / sqrt(rank^halves)` in integers. The shifts keep 16 binary places of the root, and
+            // multiply all weights by 2^16, which does not change their ratios.
             let weight = |rank: Weight| (ONE << 32) / (rank.pow(halves) << 32).isqrt().max(1);
             ranks.map(weight).collect()
         }
         "hot" if count > 1 => {
             let percent = argument.parse::<Weight>().unwrap_or(0).min(100);
-            // The other keys share the rest. Multiplying the hot weight by their number avoids a division.
+            // The first key has `percent` of the load, and the others share the rest. Instead of dividing the rest by
+            // their number, multiply the first weight by it.
             let others = (100 - percent) * ONE;
             let weight = |rank| match rank {
                 1 => percent * ONE * (count as Weight - 1),

@@ -47,6 +47,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
             ],
         );
     }
+    // The words beyond `MAX_WORDS` share one line, with the hash after the last of them.
     if let Some(more) = steps.words.len().checked_sub(MAX_WORDS).filter(|more| *more > 0) {
         let h = steps.words.last().map_or(steps.start, |step| step.h);
         add_section("And so on", &[(&format!("{more} more groups of 4 bytes"), word(h))]);
@@ -114,6 +115,7 @@ pub fn byte_glyphs(key: &[u8], max_glyphs: usize) -> Vec<Glyph> {
     key.iter().take(max_glyphs).map(glyph).collect()
 }
 
+/// Returns a character of a key in a visible form, with its UTF-8 bytes in hexadecimal.
 fn glyph(c: char) -> Glyph {
     let mut buffer = [0; 4];
     let bytes = c.encode_utf8(&mut buffer).bytes();

@@ -26,8 +26,11 @@ pub fn both_ends(key: &str) -> String {
 
 /// Describes the hottest key, and the partition count beyond which adding partitions no longer helps.
 pub fn hottest(key: &str, hottest: Hottest, partitions: u32) -> String {
+    // A long key is shortened to its start and its end.
     let key = both_ends(key);
     let share = percent_exact(u64::from(hottest.permille));
+    // `fits_until` is the largest partition count at which the key alone is at most one partition's fair share. It is
+    // `None` if the key has more than half of the load.
     match hottest.fits_until {
         None => format!(
             "“{key}” alone is {share} of the load. Its partition stays the hottest, however many partitions there are. \

@@ -11,22 +11,24 @@ use partitura_keys::{
 /// The maximum number of keys in a workload. More would not fit into a link.
 const MAX_KEYS: usize = 1_000;
 
-/// The settings that make these keys the workload.
+/// Returns the settings with which a run sends the imported keys, with their weights and at their rate. `partitions`
+/// also sets the topic's partition count.
 pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static Setting, String)> {
-    let made = workload(import, MAX_KEYS);
+    let imported = workload(import, MAX_KEYS);
     let mut settings = vec![
-        (Setting::OWN_KEYS, made.own_keys()),
-        (Setting::OWN_WEIGHTS, made.own_weights()),
+        (Setting::OWN_KEYS, imported.own_keys()),
+        (Setting::OWN_WEIGHTS, imported.own_weights()),
         (Setting::KEYS, "weights".to_owned()),
         (Setting::KEY, "subject".to_owned()),
     ];
+    // Java's hash is the default. For another client's, choose a partitioner class that hashes keys the same way.
     let hash = import.keys.partitioner();
     if hash != ClientHash::Java {
         let class = NamedPartitioner::all().find(|class| class.by_key.hash() == Some(hash.key_hash()));
         settings.extend(class.map(|class| (Setting::PARTITIONER_CLASS, class.name.to_owned())));
     }
     // `within` clamps a number to the setting's limits.
-    if let Some(rate) = made.rows_per_s {
+    if let Some(rate) = imported.rows_per_s {
         settings.push((Setting::RATE, within(Setting::RATE, rate)));
     }
     if let Some(partitions) = partitions {
@@ -61,13 +63,14 @@ pub fn describe_workload(import: &Import) -> Vec<String> {
         percent_exact(u64::from(covered_permille))
     )];
     let partitioner = import.keys.partitioner();
+    // Name the partitioner if it is not the default, or if the file has partitions of its own, which the run ignores.
     if !import.key_partitions.is_empty() || partitioner != ClientHash::Java {
         sentences.push(format!(
             "The run places them with the partitioner {}.",
             partitioner.name()
         ));
     }
-    // A short name has the same hash as its key only with murmur2.
+    // A key that a run cannot hold gets a short name as a stand-in. That has the key's hash only with Java's murmur2.
     let renamed = if partitioner.key_hash() == ClientHash::Java.key_hash() {
         "that a run cannot hold (too long, or not plain text). They go to the same partitions"
     } else {
@@ -101,6 +104,7 @@ pub fn summary(import: &Import) -> String {
         counted(import.keys.len() as u64, "key")
     );
     if import.without_key.rows > 0 {
+        // `key_partitions` is empty unless the file says which partition each row is in.
         let counted_in = if import.key_partitions.is_empty() {
             "they spread evenly, and are not in the bars"
         } else {
@@ -148,8 +152,8 @@ pub struct Assumption {
     pub layout: Layout,
 }
 
-/// Returns the assumption behind `layout`. Returns `None` if the guess was unambiguous, or if `layout` is neither of
-/// its two candidates.
+/// Returns what reading an imported file with `layout` assumes, and a button that switches to the other possible
+/// layout. Returns `None` if the `guess` at the layout was unambiguous, or if `layout` is neither of its candidates.
 pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
     let Ambiguity {
         question,
@@ -157,6 +161,7 @@ pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
         otherwise,
         layout: other,
     } = guess.ambiguity.as_ref()?;
+    // If the user has switched to the other layout, the two swap roles.
     let (assumed, otherwise, other) = match layout {
         layout if *layout == guess.layout => (assumed, otherwise, other),
         layout if layout == other => (otherwise, assumed, &guess.layout),

@@ -58,13 +58,15 @@ pub(crate) struct Bracket {
 }
 
 /// Returns a bracket for each transaction in the strip, ordered by first column. `decided` lists the producers whose
-/// coordinators are sending markers.
+/// coordinators are sending markers. A bracket spans the columns from the transaction's first record to its marker.
+/// Brackets that overlap are stacked in levels.
 pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let mut brackets: Vec<Bracket> = Vec::new();
     // The indexes of the brackets whose marker has not come yet.
     let mut unended: Vec<usize> = Vec::new();
     for (index, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };
+        // A producer has one transaction at a time, so the column extends its unended bracket, or begins a new one.
         let existing = unended
             .iter()
             .copied()

@@ -38,6 +38,7 @@ pub(crate) struct Cleanup<'a> {
 
 /// Describes a topic's cleanup policy and retention limits in one or two sentences.
 pub(crate) fn policy(config: &LogConfig) -> String {
+    // With tiered storage, the disk and the remote store have separate limits.
     if config.is_copy_enabled() {
         return tiered_policy(config);
     }
@@ -123,7 +124,8 @@ impl<'a> Cleanup<'a> {
         let log = self.replica.log();
         let config = log.config();
         let segment = &log.segments()[index];
-        // `due` is the number of segments that the next retention check deletes.
+        // `due` is the number of segments that the next retention check deletes. With tiered storage, a segment stays
+        // until it is copied to the remote store.
         if index < self.due {
             let label = if self.waits_for_upload(index) {
                 "not copied"
@@ -154,6 +156,7 @@ impl<'a> Cleanup<'a> {
         let share_left = left_us
             .zip(retention_us)
             .map(|(left_us, retention_us)| left_us as f64 / retention_us.max(left_us).max(1) as f64);
+        // With tiered storage, the label says whether the segment is copied. Otherwise it counts down to its deletion.
         let label = if config.is_copy_enabled() && !self.waits_for_upload(index) {
             "copied".to_owned()
         } else if !config.is_copy_enabled()
@@ -185,6 +188,7 @@ impl<'a> Cleanup<'a> {
             return String::new();
         }
 
+        // The time until the broker's next retention check, and until its cleaner's next round, as text.
         let [until_check, until_cleaning] = self
             .tasks
             .map(|due_us| due_us.map(|due_us| time_up(due_us.saturating_sub(self.now))));

@@ -16,10 +16,11 @@ pub const HEADS: [&str; 4] = [
 ];
 
 /// Returns the rows of the table of files, with the columns of [`HEADS`]: one for each segment that has its own frame
-/// in the picture.
+/// in the picture. A row has the file's name, its size, and the first entries of its offset index and its time index.
 pub fn rows(log: &Log) -> Vec<[String; 4]> {
     // Only the frames are needed, so the content of the columns does not matter.
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
+    // The middle segments of a long log share a frame, and the deleted offsets have one without segments.
     let own_frames = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let row = |index: usize| {
         let segment = &log.segments()[index];

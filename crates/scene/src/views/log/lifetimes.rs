@@ -49,6 +49,7 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
     let lifetime = |offset| {
         let entry = log.entries_from(offset).next()?;
         let (index, _) = entry.record_at(offset)?;
+        // Retention goes by `timestamp`. It differs from the producer's `created` if the broker has replaced it.
         let timestamp = entry.batch.timestamp_at(index);
         let created = entry.batch.create_time_at(index);
         let sent_us = entry.batch.sent_us(index);
@@ -56,10 +57,15 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
         // A skewed timestamp can lie in the future, or be so old that the record had expired when it was sent.
         let is_future = timestamp > (now + TOLERANCE_US).cast_signed();
         let is_past = expires_at < sent_us.cast_signed();
+        let beyond = if is_future {
+            Some(Beyond::Future)
+        } else {
+            is_past.then_some(Beyond::Past)
+        };
         Some(Lifetime {
             left: ((expires_at - now.cast_signed()) as f64 / retention_us.max(1) as f64).clamp(0.0, 1.0),
             left_us: (expires_at - now.cast_signed()).max(0).cast_unsigned(),
-            beyond: is_future.then_some(Beyond::Future).or(is_past.then_some(Beyond::Past)),
+            beyond,
             label: label(created, sent_us),
             is_replaced: timestamp != created,
         })
@@ -86,6 +92,7 @@ fn label(timestamp: Timestamp, sent_us: Micros) -> String {
         (60_000_000, "min"),
         (1_000_000, "s"),
     ];
+    // Use the largest unit that fits, and round to the nearest whole number.
     match units.into_iter().find(|(unit_us, _)| skew_us >= *unit_us) {
         Some((unit_us, unit)) if skew_us > TOLERANCE_US => {
             format!("{sign}{} {unit}", (skew_us + unit_us / 2) / unit_us)

@@ -89,7 +89,11 @@ impl GroupReadProgress {
         let position = owned.map_or(start, |owned| owned.processed.max(start));
 
         let is_read_committed = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
-        let is_skipped = |index: &usize| matches!(strip.columns[*index].content, ColumnContent::Record { id, .. } if focus.has_skipped(id));
+        // Both predicates take the index of a column. A skipped record is one that the failure policy has given up.
+        let is_skipped = |index: &usize| match strip.columns[*index].content {
+            ColumnContent::Record { id: record, .. } => focus.has_skipped(record),
+            _ => false,
+        };
         let is_processed = |index: &usize| {
             let column = &strip.columns[*index];
             let offset = column.offsets.start;

@@ -117,15 +117,16 @@ impl LogStrip {
         }
     }
 
-    /// Lays out `count` segments, giving the newest the most columns. `offsets` returns the offsets of the segment at
-    /// an index. `columns_of` takes offsets, a segment index and a maximum count, and returns columns. Offsets from
-    /// `start` to the first segment are only in the remote store.
+    /// Lays out `count` segments as frames around columns, giving the newest the most columns. `offsets` returns the
+    /// offsets of the segment at an index. `columns_of(offsets, segment_index, max_columns)` returns a frame's columns.
+    /// Offsets before `start` are deleted, and those from there to the first segment are only in the remote store.
     fn new(
         count: usize,
         start: Offset,
         offsets: &dyn Fn(usize) -> Range<Offset>,
         columns_of: &dyn Fn(Range<Offset>, usize, usize) -> Vec<StripColumn>,
     ) -> Self {
+        // The indexes of the segments in each frame.
         let mut groups: Vec<Range<usize>> = (0..count).map(|index| index..index + 1).collect();
         if count > FRAMES {
             // The two oldest segments and the `FRAMES - 3` newest keep their own frames. The rest share one.
@@ -136,19 +137,20 @@ impl LogStrip {
 
         // The deleted offsets, and those that are only in the remote store, each get a frame without segments.
         let first_local = offsets(0).start;
-        let start = start.min(offsets(0).start);
+        let start = start.min(first_local);
         let gone = [0..start, start..first_local]
             .into_iter()
             .filter(|gone| !gone.is_empty());
-        let groups: Vec<_> = gone
+        // The offsets and the segments of each frame, oldest first.
+        let frames: Vec<_> = gone
             .map(|gone| (gone, 0..0))
             .chain(groups.into_iter().map(span))
             .collect();
 
         // Each frame has at least `NARROWEST` columns. The newest segments get the spare ones first.
-        let mut spare_columns = COLUMNS - groups.len() * NARROWEST;
+        let mut spare_columns = COLUMNS - frames.len() * NARROWEST;
         let mut parts = Vec::new();
-        for (offsets, segments) in groups.into_iter().rev() {
+        for (offsets, segments) in frames.into_iter().rev() {
             let end = offsets.end;
             // A frame without segments is either deleted, or freed locally and only in the remote store.
             let is_freed = segments.is_empty() && offsets.end > start;
@@ -162,6 +164,7 @@ impl LogStrip {
             parts.push((segments, is_freed, columns));
         }
 
+        // Join the parts, oldest first again.
         let mut strip = Self::default();
         for (segments, is_freed, columns) in parts.into_iter().rev() {
             let from = strip.columns.len();
@@ -212,7 +215,8 @@ impl LogStrip {
     }
 }
 
-/// The content of a record's column.
+/// Returns the content of a record's column. `value` is the record's value as text. Without one, the tooltip has the
+/// record's sequence number instead.
 pub(crate) fn describe(
     record: &partitura_engine::log::Record,
     palette: &Palette,
@@ -264,6 +268,7 @@ fn last_columns(
     let mut next_offset = from;
     for entry in entries {
         for (offset, content) in contents(entry, from, describe) {
+            // Offsets between two records were removed by compaction.
             add_gap(&mut columns, next_offset..offset);
             let content = if offset < log_start {
                 ColumnContent::Deleted
@@ -282,6 +287,7 @@ fn last_columns(
     }
     add_gap(&mut columns, next_offset..end);
 
+    // Keep the newest columns, and put one ellipsis before them for all earlier offsets.
     if from > base || columns.len() > max_columns {
         columns.drain(..columns.len().saturating_sub(max_columns - 1));
         columns.insert(0, column(base..columns[0].offsets.start, ColumnContent::More));

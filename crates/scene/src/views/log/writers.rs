@@ -45,13 +45,14 @@ pub(super) struct Transaction {
     pub(super) waiting: u64,
 }
 
-/// The writers of all topics: first the applications, then the other transactional ids.
+/// Returns the writers of all topics, each with its transaction: first the consumers that write results, then the other
+/// transactional ids.
 pub fn writers(focus: Focus) -> Vec<LogWriter> {
     let mut writers: Vec<LogWriter> = focus.world().topics().flat_map(applications).collect();
     let mut transactions: Vec<_> = focus.transactions().collect();
     sort_by_key(&mut transactions, |(_, state)| state.producer_id);
     for (id, state) in transactions {
-        // A relay counts as its consumer.
+        // A relay is the producer inside a consumer's process, so it counts as that consumer.
         let owner = focus.transaction_owner(id).map(|node| match node {
             NodeId::Relay(consumer) => NodeId::Consumer(consumer),
             producer => producer,
@@ -78,6 +79,7 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
             }),
         };
 
+        // The number of records in the producer's buffer.
         let waiting = match owner {
             Some(NodeId::Producer(number)) => focus.producer(number).map_or(0, Producer::waiting),
             _ => 0,
@@ -150,13 +152,15 @@ fn calls(owner: NodeId, focus: Focus) -> Vec<(String, Command)> {
         return Vec::new();
     }
 
+    // `end` is `None` to begin a transaction, and otherwise says whether to commit it.
     [("Begin", None), ("Commit", Some(true)), ("Abort", Some(false))]
         .into_iter()
         .map(|(name, end)| (name.to_owned(), Command::Transaction { producer, end }))
         .collect()
 }
 
-/// The consumers of a topic that write results to another one.
+/// Returns a writer for each consumer of `topic` that writes results to another one. Its commands kill it right after
+/// one of its application's calls, or start it again if it is gone.
 fn applications(topic: Focus) -> Vec<LogWriter> {
     let mut writers = Vec::new();
     for focus in topic.groups().filter(|focus| focus.group().application.has_output()) {
@@ -193,15 +197,14 @@ fn applications(topic: Focus) -> Vec<LogWriter> {
             writers.push(LogWriter {
                 description: format!("{name} ({state}) reads {source} and writes {sinks}, {delivery}. "),
                 name,
-                commands: match status.is_gone() {
-                    true => vec![(
-                        "Start again".to_owned(),
-                        Command::Process {
-                            node: consumer.node,
-                            fault: ProcessFault::Start,
-                        },
-                    )],
-                    false => application.calls().iter().copied().map(kill).collect(),
+                commands: if status.is_gone() {
+                    let start = Command::Process {
+                        node: consumer.node,
+                        fault: ProcessFault::Start,
+                    };
+                    vec![("Start again".to_owned(), start)]
+                } else {
+                    application.calls().iter().copied().map(kill).collect()
                 },
                 process: Some((consumer.node, status)),
                 is_gone: status.is_gone(),

@@ -60,7 +60,8 @@ impl<'r> ComparedBroker<'r> {
         sheet.part(self.product.name(), rect, description, click);
     }
 
-    /// Returns its dead letters, and the jobs that have lately failed to reach it, as far as there are any.
+    /// Returns the groups of lost jobs to draw beside the broker's queue: its dead letters, and the jobs that have
+    /// lately failed to reach it. A job is a record of the run. Empty groups are left out.
     pub(super) fn losses(&self, now: Micros) -> Vec<SideJobs> {
         let metrics = self.model.metrics();
         let dead = SideJobs {
@@ -73,6 +74,7 @@ impl<'r> ComparedBroker<'r> {
             count: metrics.dead,
             description: format!("{} has {}.", self.product.title(), counted(metrics.dead, "dead letter")),
         };
+        // The newest come first.
         let recent = self.history.dropped.iter();
         let recent = recent.take_while(|(_, at_us)| now.saturating_sub(*at_us) < DROPPED_US);
         let dropped = SideJobs {

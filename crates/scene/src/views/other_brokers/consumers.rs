@@ -45,14 +45,17 @@ pub(super) fn describe(sheet: &mut Sheet, look: &ConsumerLook, broker: &str) -> 
     description
 }
 
+/// Returns the process status of the consumer at `index` of RabbitMQ, SQS or Pulsar.
 fn status_of(sheet: &Sheet, index: usize, consumer: &OtherConsumer) -> ProcessStatus {
     if consumer.is_stuck() {
         return ProcessStatus::Paused;
     }
     if consumer.is_up() {
+        // `card_look` shows this as running, unless the time is longer than usual.
         return ProcessStatus::Slow(consumer.processing_us());
     }
-    // The model cannot tell a crash from a clean stop, but the consumer of Kafka with the same index has had the same fate.
+    // The model cannot tell a crash from a clean stop. Kafka's consumer with the same index gets the same faults, so
+    // its status tells.
     let view = sheet.run.world().beside_other_brokers().view();
     let twin = kafka::members(&view).nth(index).map(ProcessStatus::from_consumer);
     match twin {
@@ -77,6 +80,7 @@ pub(super) struct Deliveries<'d> {
 }
 
 impl Deliveries<'_> {
+    /// Draws the broker's consumers: the lines to them, the jobs that they hold, and their cards.
     pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut ProductRow) {
         let mut consumers = Vec::from_iter(self.broker.model.consumers().iter().take(MAX_LANES).enumerate());
         let count = consumers.len();
@@ -88,13 +92,15 @@ impl Deliveries<'_> {
         }
         sheet.layer(row.id("readers"), lines);
 
-        // If two consumers have the same job, the first one keeps its tile.
+        // A job's tiles get their ids in the order of drawing. If two consumers have the same job, the one that got it
+        // first must keep its tile.
         sort_by_key(&mut consumers, |(_, consumer)| {
             consumer.work().map(|work| work.since_us)
         });
         for (index, consumer) in consumers {
             self.draw_held(sheet, row, index, consumer, row.card(index, count));
         }
+        // One job that is followed or was done twice is shown beside each consumer that has finished it.
         let done = self.done_jobs(sheet);
         for (index, consumer) in self.broker.model.consumers().iter().take(count).enumerate() {
             let own = done.iter().find(|(message, _)| message.consumer_index == index);
@@ -162,7 +168,8 @@ impl Deliveries<'_> {
         same.map(|age| (processed[age], is_repeated(age))).collect()
     }
 
-    /// Draws the card of the consumer at `index`. A job that it has `done` lies right of it.
+    /// Draws the card of the consumer at `index`. `done` is a job that it has finished, with whether that was a
+    /// duplicate. The card makes space for that job's tile on its right.
     fn draw_card(
         &self,
         sheet: &mut Sheet,
@@ -198,8 +205,9 @@ impl Deliveries<'_> {
         }
 
         let id = format!("{}-consumer-{}", product.name(), index + 1);
-        // Consumers are numbered from 1, and these are never drawn as blocked.
-        let look = card_look(sheet, index as u8 + 1, status_of(sheet, index, consumer), false);
+        let number = index as u8 + 1;
+        let is_blocked = false;
+        let look = card_look(sheet, number, status_of(sheet, index, consumer), is_blocked);
         sheet.consumer(&id, &look, rect);
         sheet.part_bounds(&format!("consumers of {}", product.name()), rect);
         // The job that it processes is held, but not prefetched.

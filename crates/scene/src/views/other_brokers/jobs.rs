@@ -75,10 +75,11 @@ impl JobTiles {
         self.number * TILES_PER_JOB
     }
 
-    /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
-    /// the first original shows the job's name.
+    /// Creates a tile for a job, which travels along `route`. A job can have several tiles: originals, and the copies
+    /// that consumers get from a log. Only the first original shows the job's name.
     pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, route: TileRoute) -> Tile {
-        // Originals have the even instances, and copies the odd ones.
+        // The instance identifies a tile from one drawing to the next, so the order of the calls must be stable. Take
+        // the first free one: originals have the even instances, and copies the odd ones.
         let mut instance = role as u16;
         while self.taken.insert((job.id, instance), ()).is_some() {
             instance += 2;
@@ -91,7 +92,7 @@ impl JobTiles {
             return tile;
         }
 
-        // A job that was sent long ago has no way left to go.
+        // A route from the producer is timed from the send, so that an old job has already arrived. Others start now.
         let sent_us = if route.entry.is_empty() { None } else { job.sent_us };
         tile.travel = Some(Travel {
             route: [route.entry, route.onward].concat(),

@@ -63,13 +63,15 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
         consumers.truncate(MAX_LANES);
     }
 
+    // All lanes share one pitch, the distance between two records.
     let per_s = f64::from(sheet.focus.rate()) / view.partitions.len() as f64;
     let contents = Vec::from_iter(lanes.iter().map(|lane| StripContent {
         offsets: lane.log.start()..lane.log.end(),
         cursor: Some(lane.position),
         per_s,
     }));
-    let pitch = sheet.zoom("kafka", row.cells(), &contents, None);
+    let forecast = None;
+    let pitch = sheet.zoom("kafka", row.cells(), &contents, forecast);
     for (index, (lane, content)) in lanes.iter().zip(contents).enumerate() {
         let reader = consumers.iter().position(|consumer| lane.is_read_by(consumer));
         let card = reader.map(|reader| row.card(reader, consumers.len()));
@@ -87,7 +89,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
     }
 }
 
-/// Returns all partitions that have a replica, or the worst ones if not all fit.
+/// Returns a lane for each partition that has a replica, in the order of their indexes. If not all fit, keeps those
+/// with the worst symptoms.
 fn shown_lanes<'r>(sheet: &Sheet<'r>, view: &ClusterView) -> Vec<Lane<'r>> {
     let symptoms = sheet.shown.marked_symptoms();
     let mut partitions = Vec::from_iter(&view.partitions);
@@ -138,7 +141,8 @@ impl Lane<'_> {
         let slot = picture.next_slot();
         sheet.log(&picture);
 
-        // A ribbon leads from the producers to the free slot, and a line from the read position to the consumer.
+        // A ribbon leads from the producers to the free slot, and a line from the read position to the consumer. The
+        // ribbon is placed as if it had no width, and the line as that of the only reader (0 of 1).
         let ribbon = ribbon_from(row.source, bounds.ribbon_y(0.0), slot);
         let line_end = card.map(|card| Point::new(card.x, card.centre().y));
         let line = ReaderLine::new(strip.rect, strip.border(self.position), bounds.line_y(0, 1), line_end);

@@ -46,6 +46,7 @@ pub(crate) fn applies(world: &World) -> bool {
 /// Draws a row for Kafka and for each other broker. A migration from RabbitMQ to Kafka replaces the rows of those two.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let world = sheet.run.world();
+    // Only one topic's records are also sent to the other brokers.
     let compared = world.beside_other_brokers();
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
@@ -60,10 +61,12 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(MARGIN);
     let is_migrated = |broker: &ComparedBroker| broker.product == System::RabbitMq && world.migration().is_some();
     let Some(index) = brokers.iter().position(is_migrated) else {
+        // `None` is Kafka's row.
         let rows = std::iter::once(None).chain(brokers.iter().map(Some));
         return draw_rows(sheet, bounds, &Vec::from_iter(rows));
     };
 
+    // The migration is at the top, and gets at least an equal share of the height. The other brokers follow.
     let queue = brokers.remove(index);
     let h = (bounds.h / (1 + brokers.len()) as f64).max(MIN_MIGRATION);
     sheet.grow_to(h + 2.0 * MARGIN);
@@ -102,6 +105,7 @@ fn draw_rows(sheet: &mut Sheet, bounds: Rect, brokers: &[Option<&ComparedBroker>
         Some(broker) => broker.lanes(),
         None => kafka::lanes(sheet),
     };
+    // A row has a title and a number of lanes. The lanes of all rows share the height that the titles leave.
     let lanes = Vec::from_iter(brokers.iter().map(lanes));
     let title_height = ProductRow::title_height(sheet);
     let space = bounds.h - title_height * brokers.len() as f64;

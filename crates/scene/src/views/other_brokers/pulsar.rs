@@ -31,12 +31,14 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         cursor: Some(topic.first_unacked()),
         per_s: sheet.focus.rate().into(),
     };
-    let pitch = sheet.zoom("pulsar", row.cells(), &[content], None);
+    let forecast = None;
+    let pitch = sheet.zoom("pulsar", row.cells(), &[content], forecast);
     let strip = Strip::new(lane.strip, pitch, topic.stored());
     let slot = strip.slot(strip.end());
 
     // The two brokers take turns at owning the topic. Jobs go from the producer through the owner to the free slot.
     let owner = broker.history.takeovers as usize % 2;
+    // A station is the box of a broker above the log.
     let card = row.station(sheet, owner);
     let inlet = row.line_to(card);
     let ribbon = ribbon_from(Point::new(card.x + 6.0, card.bottom()), lane.ribbon_y(0.0), slot);
@@ -54,8 +56,9 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     }
 
     let about = "The brokers of Pulsar store nothing. BookKeeper has the jobs, and which ones are acknowledged.";
-    let part = strip.rect.union(&row.station(sheet, 0));
-    broker.introduce(sheet, row, &note(sheet, broker), part, about);
+    let bounds = strip.rect.union(&row.station(sheet, 0));
+    // Draws the row's title, and gives `bounds` a tooltip.
+    broker.introduce(sheet, row, &note(sheet, broker), bounds, about);
     let stored = topic.stored().end - topic.stored().start;
     let description = format!("BookKeeper keeps {}.", counted(stored, "job"));
     sheet.say(description.clone());
@@ -63,6 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         .hotspot("bookkeeper".to_owned(), strip.rect, description, Click::NOTHING)
         .value = Some(stored);
 
+    // The log keeps its jobs, so the consumers get copies, which do not come from the producer.
     let deliveries = Deliveries {
         broker,
         lane,
@@ -116,11 +120,11 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
         Some((offset, rect, Job::from(item), is_acked))
     });
     let mut cells = Vec::new();
-    // Each job is a tile that shows its key (`true`) if there is space. Otherwise it is a stripe, under a pale veil
-    // once it is acknowledged.
+    let shows_key = true;
+    // Each job is a tile if there is space. Otherwise it is a stripe, under a translucent veil once it is acknowledged.
     if strip.has_cells() {
         for (offset, rect, job, is_acked) in stored {
-            let mut tile = sheet.keyed_tile(job.id, row.jobs.first_instance(), rect, true);
+            let mut tile = sheet.keyed_tile(job.id, row.jobs.first_instance(), rect, shows_key);
             tile.look = RecordLook::read_if(is_acked);
             tile.travel = None;
             tile.title = None;
@@ -130,7 +134,8 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
         let mut stripes = Vec::new();
         let mut veils: Vec<Rect> = Vec::new();
         for (_, rect, job, is_acked) in stored {
-            stripes.push((Ink::without_letters(sheet.shown.palette.colour(job.id.0)), rect));
+            let (subject, _) = job.id;
+            stripes.push((Ink::without_letters(sheet.shown.palette.colour(subject)), rect));
             if !is_acked {
                 continue;
             }
@@ -148,7 +153,8 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
 
     // A failed job keeps its size, with a ring until it is delivered again.
     for (offset, item, due_us) in failed {
-        let tile = sheet.keyed_tile(Job::from(item).id, row.jobs.first_instance(), strip.cell(offset), true);
+        let id = Job::from(item).id;
+        let tile = sheet.keyed_tile(id, row.jobs.first_instance(), strip.cell(offset), shows_key);
         let left = share_left(due_us, delay_us, sheet.now);
         sheet.record_once(tile.without_name().with_look(RecordLook::Failed).timed(left));
     }
@@ -158,7 +164,8 @@ fn draw_log(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, strip:
 fn draw_broker(sheet: &mut Sheet, row: &ProductRow, broker: &ComparedBroker, index: usize, is_owner: bool) {
     let crashed_us = broker.history.crashed_us;
     let awaits_takeover = broker.model.outage().is_some_and(|outage| outage.takeover_us.is_some());
-    // A dead broker owns the topic until the takeover. After that, it is the other one.
+    // A crash hits the owner, which keeps the topic until the takeover. After that, the dead broker is the one that
+    // does not own it.
     let has_died = if is_owner {
         awaits_takeover
     } else {

@@ -17,13 +17,15 @@ const HELD_CELLS: f64 = 3.6;
 const MAX_HIDDEN: usize = 12;
 const SEARCHED: usize = 200;
 
-/// Draws the row: the way from the producers, the queue, the deliveries to the consumers, and the jobs set aside.
+/// Draws the row of RabbitMQ or SQS: the way from the producers, the queue, the deliveries to the consumers, and below
+/// the queue the jobs that are hidden or lost.
 pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker) {
     let is_sqs = broker.product == System::Sqs;
     // The space in front of a consumer for the jobs that it holds. A consumer of SQS holds only one.
     let held_width = row.cell() * if is_sqs { 1.0 } else { HELD_CELLS };
     row.reserve(held_width);
     let lane = row.lane(broker.main_lane());
+    // `waiting` includes the jobs that consumers have received and not acknowledged.
     let queued = broker.model.waiting() - broker.model.in_flight();
     let content = StripContent {
         offsets: 0..queued,
@@ -39,6 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     let mut courses = Vec::new();
     let mut ribbon_start = row.source;
     let mut bounds = strip.rect;
+    // In RabbitMQ, jobs pass through an exchange on their way to the queue.
     if !is_sqs {
         let exchange = row.station(sheet, 0);
         courses = row.line_to(exchange);
@@ -74,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
         held_width,
         role: TileRole::Original,
         entry: &entry,
-        // The limit counts the returns, which are one fewer than the deliveries.
+        // A quorum queue's delivery limit counts the returns to the queue, which are one fewer than the deliveries.
         limit: if has_limit {
             config.delivery_limit.0.map(|returns| returns + 1)
         } else {
@@ -98,8 +101,8 @@ fn draw_queued(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBroker,
     let mut cells = strip.visible_records().peekable();
     for (place, job) in (0..).zip(broker.model.queued().map(Job::from)) {
         let cell = cells.next_if(|(offset, _)| *offset == place).map(|(_, rect)| rect);
+        // A highlighted or followed job is drawn even if it is not in the sample. Only the first jobs are checked.
         let is_named = place < SEARCHED as u64 && sheet.is_named(job.id);
-        // A named job is drawn even if it is not in the sample.
         let cell = if is_named { Some(strip.cell(place)) } else { cell };
         if let Some(rect) = cell {
             let tile = row

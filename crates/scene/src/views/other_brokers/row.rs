@@ -48,8 +48,10 @@ impl ProductRow {
         ProducerCard::height(sheet.font, false)
     }
 
-    /// Lays out the row `number`, counted from 1. `source` is where the ribbon to its lanes leaves the producer's card.
+    /// Lays out the row of one message broker: a title, and below it the lanes on the left and the consumers' cards on
+    /// the right. `number` counts the rows from 1.
     pub(super) fn new(sheet: &Sheet, number: u16, bounds: Rect, lane_height: f64, producer: &ProducerCard) -> Self {
+        // The point at which the ribbon to the lanes leaves the producer's card.
         let source = Point::new(bounds.x + TRUNK_INDENT, producer.rect.bottom());
         let left = source.x + STRIP_INDENT_EMS * sheet.font;
         // The producer's card shares the line of the first title.
@@ -146,7 +148,8 @@ impl ProductRow {
         )
     }
 
-    /// Draws `groups` of jobs side by side, in the lane at `index`.
+    /// Draws `groups` of jobs, such as dead letters, side by side in the lane at `index`. Each has a label, followed by
+    /// as many of its jobs as fit.
     pub(super) fn draw_aside(&mut self, sheet: &mut Sheet, index: usize, groups: Vec<SideJobs>) {
         let lane = self.lane(index).all;
         let w = lane.w / groups.len() as f64;
@@ -171,7 +174,7 @@ impl ProductRow {
             let shown = (space / pitch) as usize;
             for (place, (job, timer)) in (0..).zip(group.jobs.into_iter().take(shown)) {
                 let slot = self.slot(Point::new(left + (f64::from(place) + 0.5) * pitch, y), pitch);
-                // A job with a timeout is also at the consumer that has it.
+                // A job with a timeout is also drawn at the consumer that has it, and that tile is the original.
                 let role = if has_rings { TileRole::Copy } else { TileRole::Original };
                 let mut tile = self.jobs.tile(sheet, job, role, slot, TileRoute::default());
                 tile.timer = timer;

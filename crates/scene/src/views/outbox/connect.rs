@@ -12,9 +12,12 @@ use partitura_engine::base::System;
 use partitura_format::grouped;
 use partitura_run::projections::system::Party;
 
+/// Draws Kafka Connect, if the run has it: its card, its ribbons to the topic, and its stored and current positions in
+/// the outbox table. `inlets` says where the ribbon to each partition runs.
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout, inlets: &[Inlet]) {
     let Some(connect) = model.topic.connect() else { return };
     let rect = layout.connect;
+    // `next` is the outbox entry that Connect reads next, which it has only while it runs.
     let runs = model.next.is_some();
     let mut shapes = Vec::new();
     // A ribbon leads from Connect's card to the free slot of each partition.
@@ -59,6 +62,7 @@ fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
 
 /// Describes Connect's state and its stored position. `model.next` is the entry that it reads next, if it runs.
 fn sentence(model: &Model, connect: &Connect) -> String {
+    // `reassigns_at` is set while the other workers wait for a lost one, before they take over its task.
     let state = match (connect.reassigns_at(), model.next) {
         _ if connect.has_failed() => "The task of Kafka Connect has failed".to_owned(),
         (Some(at_us), _) => {

@@ -9,10 +9,12 @@ use partitura_draw::{Ink, Point, RecordLook, Shape};
 use partitura_engine::base::NodeId;
 use partitura_format::counted;
 
+/// Draws the consumer group as one card, and beside it a tile for each time that it has processed an event.
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let group = model.topic;
     let name = group.group().name();
     let mut numbers = group.own_apps().map(|(number, _)| number);
+    // The group counts as crashed if it has started consumers, but none is alive.
     let status = if numbers.any(|number| group.is_alive(NodeId::Consumer(number))) {
         ProcessStatus::Running
     } else if model.has_consumer() {
@@ -27,7 +29,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.consumer("consumer", &look, layout.consumer);
     draw_tiles(sheet, model, layout);
 
-    // A part is identified by its name, so a group that has the name of its topic gets only the sentence.
+    // A part of the picture is identified by its name. If the topic's part has the same name, the group gets no part,
+    // and is only described.
     if name == group.topic().name {
         sheet.say(sentence(model));
     } else {
@@ -41,7 +44,8 @@ fn tile_count(model: &Model, column: &Column) -> usize {
     column.request.processed_by(model.topic.group).min(2) as usize
 }
 
-/// Draws the tiles of as many of the newest requests as fit.
+/// Draws a tile for each time that the group has processed the event of a request, for as many of the newest requests
+/// as fit. A repeat is framed together with the first tile.
 fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shown = &model.columns[..];
     while shown.iter().map(|column| tile_count(model, column)).sum::<usize>() > layout.capacity(layout.effects) {
@@ -63,9 +67,11 @@ fn draw_tiles(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             continue;
         }
 
-        let (look, ink) = match model.topic.group().downstream.dedup {
-            true => (RecordLook::Void, Ink::Ok),
-            false => (RecordLook::Failed, Ink::Bad),
+        // An idempotent consumer ignores the repeat, so it does no harm.
+        let (look, ink) = if model.topic.group().downstream.dedup {
+            (RecordLook::Void, Ink::Ok)
+        } else {
+            (RecordLook::Failed, Ink::Bad)
         };
         let tile = column.tile(sheet, RequestTile::SecondEffect, second);
         sheet.record(tile.with_look(look).along(route.clone()));

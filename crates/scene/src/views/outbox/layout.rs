@@ -40,6 +40,8 @@ pub(super) struct Layout {
 }
 
 impl Layout {
+    /// Lays out the picture from top to bottom: the service, the database, Kafka Connect, the topic, and the group with
+    /// its effects. The sheet grows if it is too low.
     pub(super) fn new(sheet: &mut Sheet) -> Self {
         sheet.grow_to(MIN_HEIGHT);
         let font = sheet.font;
@@ -53,6 +55,7 @@ impl Layout {
         // The service's ribbon runs down on the left of the database.
         let left = MARGIN + TRUNK_EMS * font;
         let database = part(left, DATABASE);
+        // The database has a title, and below it two tables of equal height, whose cells begin right of their names.
         let title = Rect::new(left + GAP, database.y, database.w - 2.0 * GAP, 0.27 * database.h);
         let x = left + TABLE_NAME_EMS * font;
         let table_height = (database.h - title.h - GAP) / 2.0;

@@ -31,11 +31,13 @@ pub(super) struct Model<'r> {
 }
 
 impl<'r> Model<'r> {
-    /// Builds the model with at most `max_columns` columns. Returns `None` if the run has no service or no database.
+    /// Builds the model of the outbox picture, with a column for each of at most `max_columns` recent requests to the
+    /// service. Returns `None` if the run has no service or no database.
     pub(super) fn new(sheet: &Sheet<'r>, max_columns: usize) -> Option<Self> {
         let world = sheet.run.world();
         let requests = &sheet.run.projections().requests;
         let service_topic = ServiceRequests::topic(world)?;
+        // Keep the group that the user has chosen, if it is on the service's topic.
         let topic = if sheet.focus.topic == service_topic.topic {
             sheet.focus
         } else {
@@ -43,6 +45,7 @@ impl<'r> Model<'r> {
         };
         let service = world.service()?;
         let database = world.database()?;
+        // Connect's next and stored positions in the outbox.
         let positions = world.connect().and_then(Connect::positions);
         // Until Connect's task knows its positions, the one that it has confirmed to the database stands in.
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
@@ -65,7 +68,7 @@ impl<'r> Model<'r> {
             .map(|request| model.column(request, service, database, &events));
         let columns = columns.filter(|column| column.request.has_row || column.events > 0);
         let mut columns: Vec<Column> = columns.collect();
-        // The loss of an earlier step would be taken for the result of this one.
+        // A hole is a missing row or event. One from an earlier lesson step would be taken for the result of this step.
         if let Some(start_us) = sheet.style.clip_start_us {
             columns.retain(|column| !column.has_hole() || column.request.taken_us >= start_us);
         }
@@ -80,7 +83,8 @@ impl<'r> Model<'r> {
         Some(model)
     }
 
-    /// Builds the column of a request. `events` has the ids of the topic's last events, and must be sorted.
+    /// Builds the column of a request, and works out its `gap`: whether its database row or its Kafka event is missing.
+    /// `events` has the ids of the topic's last events, and must be sorted.
     fn column(
         &self,
         request: &'r ServiceRequest,
@@ -95,6 +99,7 @@ impl<'r> Model<'r> {
         let mut entries = database.outbox().enumerate().rev().take(ServiceRequests::KEPT);
         let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
         let lsn = lsn.map(|(lsn, _)| lsn as u32);
+        // Count how often `id` occurs, by binary search.
         let event_count = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
 
         // A missing row or event counts only once the request has failed, or its grace period is over.
@@ -116,6 +121,7 @@ impl<'r> Model<'r> {
                 (self.next.is_none() || is_overdue).then_some(Gap::Waits)
             }
         } else {
+            // Without an outbox entry, only the service itself can send the event.
             is_over.then_some(Gap::NoEvent)
         };
         Column {
@@ -160,7 +166,7 @@ fn chosen(all: Vec<Column>, max_columns: usize, stride: usize) -> Vec<Column> {
     let first = indexes.iter().copied().min().unwrap_or(0);
     let shown = all.into_iter().enumerate().filter(|(index, _)| indexes.contains(index));
     let marked = shown.map(|(index, column)| Column {
-        // A sample leaves out columns everywhere, so it marks no cuts.
+        // A cut marks where columns are left out. A sample leaves out columns everywhere, so it has no such marks.
         follows_cut: stride == 1 && index > first && !indexes.contains(&(index - 1)),
         ..column
     });

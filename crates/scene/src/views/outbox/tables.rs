@@ -30,7 +30,9 @@ fn draw_frame(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let font = sheet.font;
     let y = title.centre().y + 1.0;
     let mut shapes = card(database, model.is_down(System::Database), None);
-    shapes.extend(cylinder(around(Point::new(title.x + 0.6 * font, y), 0.8 * font, font), false).0);
+    // The card shows whether the database is down, so the icon does not.
+    let (icon, _) = cylinder(around(Point::new(title.x + 0.6 * font, y), 0.8 * font, font), false);
+    shapes.extend(icon);
     shapes.push(Shape::Text(
         sheet.text(title.x + 1.4 * font, y, Ink::Text, "database").strong(),
     ));
@@ -55,7 +57,8 @@ fn draw_frame(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.part("db", database, description, menu);
 }
 
-/// Adds the tiles of one request, and returns the shapes behind them.
+/// Adds the tiles of one request to the database: its row in the service's table, and its event in the outbox below.
+/// Returns the shapes behind them.
 fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, column: &Column) -> Vec<Shape> {
     let row = layout.cell(layout.rows, index);
     let event = layout.cell(layout.outbox, index);
@@ -90,6 +93,7 @@ fn draw_column(sheet: &mut Sheet, model: &Model, layout: &Layout, index: usize, 
         // One frame stands for the transaction that has written both.
         shapes.push(Ink::Cell.fill().edged(Ink::Text, 1.2).rect(both, 6.0));
         let mut tile = column.tile(sheet, RequestTile::Outbox, event).along(route);
+        // The service deletes the outbox row in the transaction that inserts it.
         if model.topic.setup().systems.deletes_outbox_rows {
             tile = tile.with_look(RecordLook::Void);
         }

@@ -73,7 +73,8 @@ fn draw_strip(
     let next = sheet.group_position(partition.index, log);
     let content = StripContent {
         offsets: log.start()..log.end(),
-        // A group that begins at the start must not shrink the events that the step is about.
+        // The strip would zoom out to keep a cursor in view. A group that begins at the start of the log would then
+        // shrink the events that the lesson's step is about.
         cursor: None,
         per_s: f64::from(model.topic.rate()) / f64::from(model.topic.partition_count()),
     };
@@ -92,8 +93,8 @@ fn draw_strip(
     sheet.log(&picture);
 
     if model.has_consumer() {
-        let door = Point::new(layout.consumer.centre().x, layout.consumer.y);
-        let line = ReaderLine::downwards(rect, strip.border(next), door);
+        let top_of_card = Point::new(layout.consumer.centre().x, layout.consumer.y);
+        let line = ReaderLine::downwards(rect, strip.border(next), top_of_card);
         let is_live = true;
         sheet.layer(format!("{id}-line"), vec![line.thin(is_live), line.cursor(Ink::Text)]);
     }

@@ -20,6 +20,7 @@ pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &Sch
         heading: "writes".to_owned(),
         ink: Ink::Soft,
         schema: writer.schema,
+        // A writer reads no records, so none of its fields is marked as unreadable.
         reads: None,
     };
     let mut shapes = panel(sheet, layout, rect, &list, &Vec::from_iter(writer.id), writer.halt);
@@ -95,7 +96,8 @@ pub(super) fn draw_consumer(sheet: &mut Sheet, model: &SchemasModel, layout: &Sc
     sheet.part(name, rect, description, click);
 }
 
-/// Draws the panel of a client in `column`: its schema, and the ids that it has `cached`.
+/// Draws the panel of a client in `column`: its schema, and the schema ids that it has `cached`. `halt` is why the
+/// client has stopped, if it has.
 fn panel(
     sheet: &Sheet,
     layout: &SchemasLayout,
@@ -107,17 +109,18 @@ fn panel(
     let mut shapes = lane(column, None);
     shapes.extend(list.shapes(sheet, layout.line(column, 0)));
     let ids = Vec::from_iter(cached.iter().map(|id| format!("#{id}")));
+    // The first variant that fits is drawn.
     let variants = match ids.last() {
         Some(last) if ids.len() > 1 => vec![format!("cache: {}", ids.join(" ")), format!("cache: …{last}")],
         Some(only) => vec![format!("cache: {only}")],
         None => vec!["cache: empty".to_owned(), "no cache".to_owned()],
     };
     let line = layout.last_line(column);
-    let is_lacking = halt == Some(Halt::Waits);
+    let waits_for_registry = halt == Some(Halt::Waits);
     let label = sheet.text(
         line.x,
         line.centre().y,
-        if is_lacking { Ink::Warn } else { Ink::Soft },
+        if waits_for_registry { Ink::Warn } else { Ink::Soft },
         "",
     );
     shapes.extend(label.fitting(&variants, line.w + 4.0).map(Shape::Text));

@@ -21,7 +21,8 @@ pub(super) struct SchemasLayout {
 }
 
 impl SchemasLayout {
-    /// Lays out the columns and the topic, centred vertically. The sheet grows if they do not fit.
+    /// Lays out three columns for the service, the registry and the consumer, with the topic below them. All are
+    /// centred vertically, and the sheet grows if they do not fit.
     pub(super) fn new(sheet: &mut Sheet) -> Self {
         let (width, height) = sheet.size;
         // A title is as high as a producer's card with one line.

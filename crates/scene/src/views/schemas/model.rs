@@ -78,6 +78,7 @@ impl<'r> SchemasModel<'r> {
             return Err(format!("Only the topic “{}” has schemas.", service_topic.topic().name));
         }
         // A registry that is down has forgotten its schemas. They are still in its topic.
+        // `requests.versions` has them, from the events of the run.
         let has_all_schemas = registry.schemas().len() >= requests.versions.len();
         let versions = if has_all_schemas {
             registry.schemas()
@@ -101,6 +102,7 @@ impl<'r> SchemasModel<'r> {
     /// that failed, or else the first. `None` if there was nothing to compare, or no request yet.
     pub(super) fn checked_pair(&self) -> Option<(Schema, Schema)> {
         let new = self.writer.schema;
+        // The schemas that were registered before the new one. The check is against the last of them.
         let before = match self.versions.iter().position(|version| *version == new) {
             Some(index) => &self.versions[..index],
             None if self.requests.is_refused => self.versions,
@@ -118,10 +120,11 @@ impl<'r> SchemasModel<'r> {
 }
 
 impl WriterState {
+    /// Builds the state of the service, which writes with `schema`. `id` is that schema's id, if it is cached.
     fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
         let requests = &sheet.run.projections().requests;
         let since: Micros = sheet.style.clip_start_us.unwrap_or(0);
-        // `last()` yields the recent requests, the oldest first.
+        // Take the newest unsent records of the lesson's step. `last()` yields the recent requests, the oldest first.
         let unsent = requests
             .last()
             .rev()
@@ -129,6 +132,8 @@ impl WriterState {
         let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
 
+        // Without the id, the service cannot send. Either the registry has refused the schema, or the service waits for
+        // it, which shows in a request whose event is not in the topic.
         let lacks_id = id.is_none() && sheet.focus.is_alive(NodeId::System(System::Service));
         let is_stored =
             |id: RecordId| ServiceRequests::last_events(sheet.focus).any(|own| (own.subject, own.sequence) == id);
@@ -150,6 +155,8 @@ impl WriterState {
 }
 
 impl<'r> ReaderState<'r> {
+    /// Builds the state of the shown group, which one of its consumers stands for. `versions` has the registered
+    /// schemas. `next` is the schema of the oldest record that the group has yet to process.
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
         let topic = sheet.focus;
         let mut backlog = 0;
@@ -168,7 +175,7 @@ impl<'r> ReaderState<'r> {
         let running = topic
             .own_apps()
             .filter(|(number, _)| topic.is_alive(NodeId::Consumer(*number)));
-        // Show a consumer that waits for a schema, or else one that has cached any.
+        // Show a consumer that waits for a schema, or else one that has cached any (`false` sorts first).
         let app = running.min_by_key(|(_, app)| (!app.waits_for_schema(), app.cached_schemas().is_empty()));
         let schema = topic.group().application.schema;
         Self {

@@ -14,6 +14,8 @@ use partitura_format::counted;
 const LIST_EMS: f64 = 5.2;
 const MAX_LISTS: usize = 3;
 
+/// Draws the schema registry: the lines to the service and the consumer, and its card with the newest schemas and the
+/// compatibility level.
 pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {
     let rect = layout.registry;
     let is_down = model.is_down(System::Registry);
@@ -43,6 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             .fit(first_line.w),
     ));
 
+    // Each schema is a list of its fields, and the lists stand side by side.
     let max_lists = ((first_line.w / (LIST_EMS * sheet.font)) as usize).clamp(2, MAX_LISTS);
     let list_width = first_line.w / max_lists as f64;
     let lists = if is_down { Vec::new() } else { lists(model) };
@@ -91,6 +94,7 @@ fn line(left: f64, right: f64, y: f64, halt: Option<Halt>) -> Vec<Shape> {
     shapes
 }
 
+/// Describes the registry: how many schemas it has, and the field for which it refuses the service's schema, if any.
 fn sentence(model: &SchemasModel) -> String {
     if model.is_down(System::Registry) {
         return "The schema registry is down.".to_owned();

@@ -51,7 +51,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
             sheet.cell_width(row.strip, log.end(), shows_keys),
             &content,
         );
-        // The halt is the whole consumer's, but the next record of this partition may be readable.
+        // `halt` says why the consumer has stopped, but not at which partition. So check the schema of this partition's
+        // next record. Schema ids count from 1.
         let writer =
             schema_id(model.topic, log, next).and_then(|id| model.versions.get(usize::from(id).checked_sub(1)?));
         let is_unreadable = writer.is_some_and(|writer| !model.reader.schema.can_read(*writer));

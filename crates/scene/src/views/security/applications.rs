@@ -15,6 +15,8 @@ use partitura_run::symptom::Severity;
 /// The width of a record in a bar, in pixels.
 const RECORD_WIDTH: f64 = 6.0;
 
+/// Draws an application's card with its user's name. Below it are the counts of its records, as far as they fit into
+/// its row, and above it its latest exception.
 pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &ApplicationRow, layout: &SecurityLayout) {
     let rect = row.card;
     let has_failed = application.exception.is_some();
@@ -32,6 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
             ..ConsumerLook::several(application.user.clone())
         };
         let mut card = sheet.consumer_card(&look);
+        // The card shows the state only by its look, without a text.
         card.notes.clear();
         card.shapes(rect)
     };
@@ -65,6 +68,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
     shapes.extend(exception(sheet, application, row, layout));
     sheet.layer(&application.name, shapes);
     sheet.keep_clear(rect);
+    // The card stands for a particular consumer only if the application has no other.
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
     }
@@ -75,7 +79,7 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
 fn counts(sheet: &Sheet, application: &Application) -> Vec<(u64, &'static str, Ink)> {
     match &application.work {
         ApplicationRole::Writes(topic) => {
-            // A record that is briefly in flight is not stuck.
+            // Buffered records count as waiting only while the application cannot work. Otherwise they soon leave.
             let stuck = if application.is_at_work {
                 &[][..]
             } else {
@@ -116,12 +120,11 @@ fn exception(
         return Vec::new();
     };
     let y = lane.resource.y - 0.5 * layout.line + 1.0;
-    let name = sheet
-        .text(row.card.x + 2.0, y, Ink::Bad, text.split(':').next().unwrap_or(text))
-        .strong();
+    // The text is the name of the exception, which a colon and details may follow.
+    let exception_name = text.split(':').next().unwrap_or(text);
+    let name = sheet.text(row.card.x + 2.0, y, Ink::Bad, exception_name).strong();
     let width = lane.resource.right() - row.card.x - 4.0;
-    // The text is the name of the exception, which a colon and details may follow. If it does not fit, only the name is
-    // drawn.
+    // Draw the whole text if it fits, and else only the name. A name without details is bold.
     let label = name.clone().text(text).strong_if(!text.contains(':')).or(name, width);
     let frame = label.bounds().inset(-2.0);
     sheet.say(format!("They get {text}."));

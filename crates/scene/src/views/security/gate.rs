@@ -38,7 +38,8 @@ pub(super) fn draw_columns(sheet: &mut Sheet, layout: &SecurityLayout) {
     }
 }
 
-/// Draws what the gates say to an application: a tick or a cross for its authentication, and a badge for each permission.
+/// Draws the results of an application's security checks, the gates. TLS and SASL each get a tick, a cross, or an empty
+/// circle if not reached. The ACLs get a badge for each permission that the application needs.
 pub(super) fn draw_verdicts(
     sheet: &mut Sheet,
     application: &Application,
@@ -75,7 +76,7 @@ pub(super) fn draw_verdicts(
 }
 
 /// Draws the badge of a permission. Its corner has a tick if it is granted, a cross if it is missing, and a no-entry sign
-/// for a Deny ACL.
+/// for a Deny ACL. A missing permission is red only if `is_refused`: the ACLs currently stop the application.
 fn permission_badge(sheet: &Sheet, permission: &PermissionStatus, is_refused: bool, rect: Rect) -> Vec<Shape> {
     let ink = match (permission.is_held, is_refused) {
         (true, _) => Ink::Ok,

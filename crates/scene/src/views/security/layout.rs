@@ -40,12 +40,14 @@ pub(super) struct PermissionLane {
 }
 
 impl SecurityLayout {
+    /// Lays out a row for each application, with a lane for each permission that it needs, and a column for each gate,
+    /// or security check. The sheet grows if the rows do not fit.
     pub(super) fn new(sheet: &mut Sheet, applications: &[Application]) -> Self {
         let (width, height) = sheet.size;
         let font = sheet.font;
         let line = 1.35 * font;
         let lane_count: usize = applications.iter().map(|one| one.permissions.len()).sum();
-        // Each row has a line above its lanes, for an exception.
+        // One line of text is above all rows, and each row has one above its lanes, for an exception.
         let text_height = line * (1 + applications.len()) as f64;
         let lane_height =
             ((height - text_height - MARGIN) / lane_count as f64).clamp(MIN_LANE_EMS * font, MAX_LANE_EMS * font);
@@ -75,7 +77,8 @@ impl SecurityLayout {
             y += line;
             let has_two_lines = false;
             let card_height = ProducerCard::height(font, has_two_lines) + 4.0;
-            // A writer's strip lies below its line, and a reader's above it.
+            // A line leads from the card through the badges to the topic's strip. A writer's line must pass above the
+            // strip, so its card and badges are raised.
             let rise = if application.writes() {
                 0.5 * lane_height - 0.5 * card_height - 2.0
             } else {

@@ -13,6 +13,8 @@ use crate::drawing::Sheet;
 use layout::SecurityLayout;
 use model::Application;
 
+/// Draws a row for each application, with a line through the security checks (TLS, SASL and ACLs) to each resource
+/// that it needs.
 pub(crate) fn draw(sheet: &mut Sheet) {
     if !sheet.focus.setup().broker.is_secured {
         return sheet.nothing_to_show("No gates: security.protocol is PLAINTEXT.");

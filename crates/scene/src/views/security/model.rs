@@ -54,7 +54,8 @@ pub(super) struct ReadTopic<'w> {
 }
 
 impl<'w> Application<'w> {
-    /// Returns the applications that the open step highlights, or else all that have started.
+    /// Returns the applications that the open lesson step highlights, or else all that have started. An application is
+    /// the producers of a topic, the consumers of a group, a console consumer, or the other clients of a user.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
         let world = sheet.focus.world();
         let setup = world.setup();
@@ -65,10 +66,10 @@ impl<'w> Application<'w> {
         let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
             all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
         };
-        let pointers = sheet.style.highlights.iter();
+        let highlights = sheet.style.highlights.iter();
         let is_highlighted = |name: &str, nodes: &[NodeId]| {
-            pointers.clone().any(|pointer| match &pointer.target {
-                Target::Part(own) => own == name,
+            highlights.clone().any(|highlight| match &highlight.target {
+                Target::Part(part_name) => part_name == name,
                 Target::Consumer(number) => nodes.contains(&NodeId::Consumer(*number)),
                 _ => false,
             })
@@ -87,7 +88,7 @@ impl<'w> Application<'w> {
         // The number and the user name of each consumer that authenticates and has not ended.
         let mut consumers: Vec<(u8, &str)> = Vec::new();
         for number in (1..=world.consumer_count() as u8).filter(|number| world.is_alive(NodeId::Consumer(*number))) {
-            let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
+            let login = world.consumer(number).and_then(|client| client.config().login.as_ref());
             consumers.extend(login.map(|login| (number, &*login.user)));
         }
         for group in setup.group_indexes() {
@@ -102,9 +103,11 @@ impl<'w> Application<'w> {
             let is_member = |(number, user): &mut (u8, &str)| {
                 world.application_of(NodeId::Consumer(*number)) == Some(group) && *user == setup.user_of_group(group)
             };
+            // Each group takes its members out of `consumers`.
             let members = consumers.extract_if(.., is_member);
             let nodes: Vec<NodeId> = members.map(|(number, _)| NodeId::Consumer(number)).collect();
             if let Some(first) = nodes.first() {
+                // The first member stands for all.
                 acls.extend(permissions::of_consumer(first.number(), world));
                 let work = ApplicationRole::Reads(setup.topics_of(group).into_iter().map(read).collect());
                 add(
@@ -153,7 +156,8 @@ impl<'w> Application<'w> {
         all
     }
 
-    /// Builds an application that needs `acls`, out of those `needed` by the whole run. `None` if it needs none.
+    /// Builds the application whose clients are `nodes`. It needs `acls`, out of those `needed` by the whole run.
+    /// `None` if it needs none.
     fn new(
         sheet: &Sheet,
         name: String,
@@ -170,25 +174,26 @@ impl<'w> Application<'w> {
         }
 
         // A client of the application that has lately failed to authenticate.
-        let shut_out = refusals
+        let unauthenticated = refusals
             .unauthenticated(sheet.now)
             .find(|client| nodes.contains(client));
+        // What a producer authenticates with. Any other client that fails is shown with a wrong password.
         let proof = |node: NodeId| match node {
             NodeId::Producer(number) => Some(&world.producer(number)?.login()?.proof),
             _ => None,
         };
+        // A denial counts only while the permission is still missing.
         let mut denied = refusals.denied().filter(|(client, _)| nodes.contains(client));
         let is_denied = denied.any(|(_, permission)| !PermissionStatus::for_denied(permission, world).is_held);
-        // Which security check refuses the application, and why. `proof` is what the client authenticates with. A
-        // denial counts only while the permission is still missing.
-        let (closed, note) = match shut_out.map(proof) {
+        // Which security check refuses the application, and why.
+        let (closed, note) = match unauthenticated.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
             Some(Some(Proof::NoPassword)) => (Some(Gate::Sasl), "no SASL"),
             Some(_) => (Some(Gate::Sasl), "wrong password"),
             None => (is_denied.then_some(Gate::Acl), ""),
         };
 
-        let group = |node: &NodeId| Some(world.group_named(world.group_of(*node)?)?.1);
+        let group = |node: &NodeId| world.group_named(world.group_of(*node)?).map(|(_, group)| group);
         let leads = |node: &NodeId| group(node).is_some_and(|group| group.leading_node() == Some(*node));
         // A leader matters only if it must describe the topics of other members.
         let describes = acls.iter().any(|acl| acl.operation == AclOperation::Describe);
@@ -205,9 +210,10 @@ impl<'w> Application<'w> {
             _ => true,
         };
         let exception = |node: &NodeId| refusals.exception(*node, closed.is_some(), sheet.now);
+        let (_, first_permission) = permissions.first()?;
         Some(Self {
             name,
-            user: permissions.first()?.1.acl.user().to_owned(),
+            user: first_permission.acl.user().to_owned(),
             work,
             exception: nodes.iter().find_map(exception).map(|(event, text)| (event.id, text)),
             is_leader: describes && nodes.iter().any(leads),
@@ -215,7 +221,7 @@ impl<'w> Application<'w> {
             closed,
             note,
             has_connected: has_started && !nodes.is_empty(),
-            is_at_work: works && shut_out.is_none(),
+            is_at_work: works && unauthenticated.is_none(),
             nodes,
         })
     }

@@ -38,7 +38,8 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
         let shapes = sheet.edge(&line, if is_live { 3.0 } else { 0.0 });
         sheet.back.extend(shapes.into_iter().take(1));
 
-        // The line is red as far as a refused application gets.
+        // The line is red up to the security check that refuses the application. TLS and SASL stop all its lines, but
+        // the ACLs stop only those whose permission is missing.
         let refusing = layout.gates.iter().find(|(gate, _)| application.closed == Some(*gate));
         if let Some(&(gate, x)) = refusing
             && (gate != Gate::Acl || !permission.is_held)
@@ -65,7 +66,8 @@ fn line_to(row: &ApplicationRow, lane: &PermissionLane, layout: &SecurityLayout)
     ]
 }
 
-/// Draws the first partition of `topic` that has records, and continues `line` to it.
+/// Draws the first partition of `topic` that has records, and continues `line` to it: to the log end for a writer, and
+/// to the cursor for a reader. With `is_live`, a writer's records move along the line.
 fn draw_topic(
     sheet: &mut Sheet,
     id: &str,
@@ -128,11 +130,13 @@ fn draw_topic(
             cursor: None,
             per_s: f64::from(topic.rate()) / logs.len() as f64,
         };
-        let strip = sheet.strip(id, rect, sheet.cell_width(rect, log.end(), false), &content);
+        let shows_keys = false;
+        let strip = sheet.strip(id, rect, sheet.cell_width(rect, log.end(), shows_keys), &content);
         let layer = format!("{id}-log");
         let picture = LogPicture {
+            // The same record can be in several topics, so the topic tells its tiles apart.
             instance: topic.topic.0 as u16,
-            shows_keys: false,
+            shows_keys,
             shows_names: false,
             look: &|record| RecordLook::read_if(record.offset < next_unread),
             ..LogPicture::new(&layer, log, &strip)
@@ -170,7 +174,8 @@ fn draw_topic(
         .value = Some(stored);
 }
 
-/// Draws a resource without records. A group has the session of a member, which runs down while its heartbeats are refused.
+/// Draws the resource of `acl` as a card with its name. The card of a group also shows the session timer of a member,
+/// which runs down while its heartbeats are refused.
 fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application, lane: &PermissionLane) {
     let h = (lane.resource.h - 6.0).min(2.6 * sheet.font);
     let rect = Rect {
@@ -179,9 +184,11 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
         ..lane.resource
     };
     let y = rect.centre().y;
-    let mut shapes = card(rect, false, None);
+    let is_down = false;
+    let mut shapes = card(rect, is_down, None);
     let mut text_width = rect.w - 12.0;
     let group = sheet.focus.group_named(&acl.name).map(|(_, group)| group);
+    // The label is `long` if that fits, and otherwise `name`.
     let mut name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let mut long = format!("{} {name}", acl.resource_type.option());
 
@@ -208,6 +215,7 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
             long = format!("{name} rebalances");
             name = "rebalancing".to_owned();
         } else if let Some(state) = state {
+            // At least 1, because it is a divisor.
             let session_us = session.map_or(1, |session| (session.end - session.start).max(1));
             let centre = Point::new(rect.right() - h / 2.0, y);
             let countdown = (left_us / 1_000_000).to_string();
@@ -218,6 +226,7 @@ fn draw_other(sheet: &mut Sheet, id: &str, acl: &Acl, application: &Application,
                 state,
                 Some(&countdown),
             ));
+            // The timer takes a square at the right end of the card.
             text_width -= h - 6.0;
         }
     }

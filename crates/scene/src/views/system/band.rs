@@ -34,8 +34,8 @@ pub(super) struct Band {
 }
 
 impl Band {
-    /// Lays out the nodes in `members`. `heights` and `edges` cover the whole graph. `gap` is the space between two
-    /// nodes of a column.
+    /// Lays out `members`, the nodes of one connected component, in columns from left to right. `heights` and `edges`
+    /// cover the whole graph. `gap` is the space between two nodes of a column.
     pub(super) fn new(members: &[usize], heights: &[f64], edges: &[Edge], gap: f64) -> Self {
         let is_in_band = |(from, to): &Edge| members.contains(from) && members.contains(to);
         let forward = without_cycles(&Vec::from_iter(edges.iter().copied().filter(is_in_band)));
@@ -49,7 +49,9 @@ impl Band {
         // How far each column reaches below the centre line.
         let mut bottoms = Vec::new();
         for (column, nodes) in columns.iter().enumerate() {
-            let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
+            let height_with_gaps = nodes.iter().map(|node| heights[*node] + gap).sum::<f64>();
+            // No gap follows the last node.
+            let mut y = (gap - height_with_gaps) / 2.0;
             bottoms.push(-y);
             for node in nodes {
                 band.nodes.push(BandNode {
@@ -62,6 +64,7 @@ impl Band {
             }
         }
 
+        // Move all columns down, so that the tallest one begins at y = 0.
         let lowest = |bottoms: &[f64]| bottoms.iter().copied().fold(0.0, f64::max);
         let centre_y = lowest(&bottoms);
         band.nodes.iter_mut().for_each(|node| node.top += centre_y);
@@ -80,6 +83,8 @@ impl Band {
 
 /// Returns the edges without those that close a cycle, by a depth-first search from the sources.
 fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
+    /// Moves the edges that can be reached from `node` from `unvisited` to `kept`, and drops those that lead back to a
+    /// node on `path`.
     fn follow(node: usize, path: &[usize], unvisited: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
         let path = [path, &[node]].concat();
         while let Some(index) = unvisited.iter().position(|(from, _)| *from == node) {
@@ -92,6 +97,7 @@ fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
     }
     let mut unvisited = edges.to_vec();
     let mut kept = Vec::new();
+    // A cycle that no source reaches is searched afterwards, from any of its edges.
     let sources = edges.iter().filter(|(from, _)| edges.iter().all(|(_, to)| to != from));
     sources
         .chain(edges)
@@ -99,10 +105,11 @@ fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
     kept
 }
 
-/// Returns the column of each node: to the right of all its predecessors, and for a writer, directly before the node
-/// that it writes to. The edges must have no cycle.
+/// Returns the column of each of `count` nodes: to the right of all its predecessors, and close to its successors. The
+/// edges must have no cycle.
 fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     let mut columns = vec![0; count];
+    // Push nodes to the right until every edge points to the right.
     while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {
         columns[*to] = columns[*from] + 1;
     }
@@ -122,8 +129,9 @@ fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
 /// Reduces edge crossings. Sorts each column by the mean row of its nodes' neighbours in the adjacent column, in three
 /// sweeps: right, left and right.
 fn untangle(columns: &mut [Vec<usize>], edges: &[Edge]) {
+    // Each pair is a column to sort, and the column that it is sorted by.
     let rightwards = (1..columns.len()).map(|column| (column, column - 1));
-    let leftwards = rightwards.clone().rev().map(|(adjacent, column)| (column, adjacent));
+    let leftwards = rightwards.clone().rev().map(|(right, left)| (left, right));
     for (column, adjacent) in rightwards.clone().chain(leftwards).chain(rightwards) {
         let adjacent = columns[adjacent].clone();
         let mean_row = |node: usize| {
@@ -137,7 +145,7 @@ fn untangle(columns: &mut [Vec<usize>], edges: &[Edge]) {
             .iter()
             .filter_map(|node| Some((mean_row(*node)?, *node)))
             .collect();
-        sort_by(&mut moved, |a, b| a.0.total_cmp(&b.0));
+        sort_by(&mut moved, |(mean_a, _), (mean_b, _)| mean_a.total_cmp(mean_b));
         let rows = columns[column].iter_mut().filter(|node| mean_row(**node).is_some());
         rows.zip(moved).for_each(|(row, (_, node))| *row = node);
     }

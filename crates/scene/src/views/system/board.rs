@@ -16,10 +16,11 @@ use tiny_sort::stable::sort_by_key;
 pub(super) const NOT_CONNECTED: &str = "not connected";
 
 impl<'w> Graph<'w> {
-    /// Adds the parts of the board that the run has not shown yet.
+    /// Adds the parts of the design board that the graph lacks, and links each node to its part of the board.
     pub(super) fn add_board(&mut self, board: &Board, world: &'w World) {
         let groups = board.parts.iter().filter(|part| part.id.is_group());
-        // A part's `home` is its index in the setup, if it is in the run. A run with one region has only east.
+        // Each group of the board gets a node, even without consumers. A part's `home` is its index in the setup, if it
+        // is in the run. A run with one region has only east.
         for group in groups.filter_map(|part| part.home).map(GroupIndex) {
             for topic in world.setup().topics_of(group) {
                 let focus = world.on(topic, group);
@@ -30,7 +31,8 @@ impl<'w> Graph<'w> {
         }
         self.part_ids = self.nodes.iter().map(|node| part_of(node, board).cloned()).collect();
 
-        // A loose part lacks the connection that it needs to be in the run.
+        // A loose part lacks the connection that it needs to be in the run. It has no topic or group of its own, so its
+        // node gets the first ones as placeholders.
         let loose = board
             .parts
             .iter()
@@ -71,6 +73,7 @@ impl<'w> Graph<'w> {
         };
         sort_by_key(&mut waiting, is_database);
 
+        // The waiting parts go behind the chain of nodes that starts at the first source.
         let Some(source) = others.into_iter().find(|index| !is_fed(index)) else {
             return;
         };
@@ -83,6 +86,7 @@ impl<'w> Graph<'w> {
             let is_joined = self.edges.iter().filter(|(_, to)| *to == end).count() > 1 || end == last;
             if !is_joined {
                 self.neighbours.push((last, index));
+                // A database feeds nothing, so the next one goes into the same column.
                 last = if is_database(&index) { last } else { end };
             }
         }
@@ -135,9 +139,13 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
         0.9 * side,
     );
     match id.kind {
-        // The database is not down, and the free space on its side is not needed.
-        PartKind::Database => card.shapes.extend(symbols::cylinder(symbol, false).0),
+        PartKind::Database => {
+            let is_down = false;
+            let (cylinder, _) = symbols::cylinder(symbol, is_down);
+            card.shapes.extend(cylinder);
+        }
         PartKind::Producers => card.shapes.extend(symbols::producers(body, 1)),
+        // A stack of two servers.
         PartKind::Service => card
             .shapes
             .extend(symbols::machines(symbol.centre(), symbol.w, 2, Ink::Soft)),

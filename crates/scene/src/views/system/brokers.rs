@@ -28,6 +28,7 @@ pub(super) fn height(sheet: &Sheet) -> f64 {
 
 /// Draws a card for each broker in `strip`, and outside lessons and challenges a button to add or restart brokers.
 pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
+    // A hidden strip has no height.
     if strip.h == 0.0 {
         return;
     }
@@ -38,10 +39,11 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     // In a challenge, the number of brokers is part of the design, so no action may change it.
     let has_button = sheet.style.details.is_unrestricted() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
+    // The cards share the width, up to 18 em each, and are centred together with the button.
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
 
-    // The topics of the setup, without Kafka's own.
+    // The leader of each partition. Only the topics of the setup count, and not Kafka's own.
     let image = focus.authoritative_image();
     let topics = image.topics.keys().filter(|topic| focus.is_listed(**topic));
     let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
@@ -68,6 +70,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
         shapes.extend(symbols::card(rect, has_crashed, symptom.map(severity_ink)));
         let text = |text: String| text_at(rect.centre().x, rect.centre().y, sheet.small_font(), text).middle();
+        // The label is the longest of three that fits: with the state, without it, or only the id.
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
             symptom
@@ -88,7 +91,8 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if has_button {
         let x = left + view.brokers.len() as f64 * pitch + 3.0;
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
-        shapes.extend(symbols::card(rect, false, None));
+        let is_down = false;
+        shapes.extend(symbols::card(rect, is_down, None));
         shapes.push(Ink::Soft.text(text_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
         let description = "Add a broker, or restart all brokers.".to_owned();
         sheet.part(

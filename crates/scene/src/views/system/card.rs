@@ -104,7 +104,8 @@ pub(super) struct Card<'c, 'w> {
 }
 
 impl<'c, 'w> Card<'c, 'w> {
-    /// Starts the card of `node` in `rect`, with space for its heading. `alike` has the titles of similar cards.
+    /// Starts the card of `node` in `rect`, with space for its heading. `alike` has the titles of the cards of the same
+    /// kind, from which a shortened title must still differ.
     pub(super) fn new(
         sheet: &'c mut Sheet<'w>,
         node: &'c Node<'w>,
@@ -135,7 +136,7 @@ impl<'c, 'w> Card<'c, 'w> {
                 rect,
                 rows: Vec::new(),
                 is_down: false,
-                // A named record that is in no row sits on the right edge of the card.
+                // A highlighted or followed record that is in no row sits on the right edge of the card.
                 tile_bounds: Rect::new(
                     rect.right() - 0.5 * tile_height,
                     rect.centre().y - tile_height / 2.0,
@@ -171,7 +172,8 @@ impl<'c, 'w> Card<'c, 'w> {
         self.head(self.ports.rect.y, heading);
     }
 
-    /// Draws the heading between `top` and the body, and makes the card a part of the picture.
+    /// Draws the heading between `top` and the body: the title and, if there is room, a symptom or the note below it.
+    /// Also registers the card's description and click.
     pub(super) fn head(&mut self, top: f64, heading: Heading) {
         let body = self.body;
         let font = self.sheet.font;
@@ -182,9 +184,11 @@ impl<'c, 'w> Card<'c, 'w> {
         let font = font.min(body.w / 6.6 + 1.0).max(self.sheet.badge_font());
         let min_font = self.sheet.min_font;
 
-        // A title that is too wide gets a smaller font and its short form, and then the smallest font.
+        // The title is centred in the heading. With a note, it is half a line higher and a pixel larger.
         let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
         let title = text_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
+
+        // A title that is too wide gets a smaller font and its short form, and then the smallest font.
         let smaller = title
             .clone()
             .size((font - 1.0).max(min_font))
@@ -213,7 +217,7 @@ impl<'c, 'w> Card<'c, 'w> {
 
         if has_note {
             let note = |text: String| text_at(body.x, y + 1.3 * font, (font - 1.0).max(min_font), text);
-            // A cross without its label would read as a crash.
+            // If space is short, the symptom loses its symbol and keeps its label. A cross alone would read as a crash.
             let symptom = heading.mark.as_ref().and_then(|mark| {
                 let variants = [format!("{} {}", mark.severity.symbol(), mark.label), mark.label.clone()];
                 note(String::new())
@@ -221,7 +225,7 @@ impl<'c, 'w> Card<'c, 'w> {
                     .strong()
                     .fitting(&variants, body.w)
             });
-            // A part of a note can stand alone, but its first word cannot: "not connected" would read "not".
+            // A long note is cut at a comma or `·`, and never between words: "not connected" would read "not".
             let first_part = heading.note.split([',', '·']).next().unwrap_or_default();
             let variants = [heading.note.clone(), first_part.trim_end().to_owned()];
             let plain = note(String::new()).ink(Ink::Soft).fitting(&variants, body.w);

@@ -22,14 +22,15 @@ pub(super) struct Strand<'w> {
     pub(super) edge: usize,
     pub(super) rows: [Option<RowKind>; 2],
     pub(super) courses: Vec<Course>,
-    passages: Vec<&'w RecordFlow>,
+    flows: Vec<&'w RecordFlow>,
     per_s: f64,
 }
 
 /// A row of one card, a row of the next card, and the traffic between them, if any.
 type Stretch<'w> = ([Option<RowKind>; 2], Option<&'w RecordFlow>);
 
-/// Draws all edges with their dots, and returns their strands.
+/// Draws all edges with their moving dots, and returns their strands. A strand is the line of an edge from a row of one
+/// card to a row of the next, and is as wide as its rate is high. `ports` has the geometry of each node's card.
 pub(super) fn draw<'w>(
     sheet: &mut Sheet<'w>,
     graph: &Graph<'w>,
@@ -56,12 +57,13 @@ pub(super) fn draw<'w>(
         let width_of = |(index, strand): (usize, &Strand)| {
             // Changes of the width below 1.5 pixels are ignored, so that the strand does not flicker.
             let per_s = sheet.settle((&id, index), strand.per_s, 1.5 / width_per_rate);
-            let row = strand
+            // A strand is narrower than the rows that it ends at.
+            let end_rows = strand
                 .rows
                 .into_iter()
                 .zip([from, to])
                 .filter_map(|(row, card)| ports[card].row(row?));
-            let max_width = row.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
+            let max_width = end_rows.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
             if per_s > 0.0 {
                 (per_s * width_per_rate).min(max_width).max(2.0)
             } else {
@@ -73,6 +75,7 @@ pub(super) fn draw<'w>(
         // The strands of an edge run side by side, centred on it.
         let mut shapes = Vec::new();
         let mut band_top = -widths.iter().sum::<f64>() / 2.0;
+        // While a group restores its state over this edge, the strands are bands with arrows.
         let restore = restore_of(&graph.nodes[from], &graph.nodes[to]);
         for (strand, width) in edge_strands.iter_mut().zip(widths) {
             let ends = [&ports[from], &ports[to]];
@@ -95,33 +98,34 @@ pub(super) fn draw<'w>(
     strands
 }
 
-/// Draws the dots that move along a strand.
+/// Draws the dots that move along a strand of the edge with the id `edge`. Each dot is a recent record.
 fn stream(sheet: &mut Sheet, edge: &str, strand: &Strand, width: f64) {
     let courses = strand.courses.clone();
+    // The dots of older records have already reached the end.
     let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
 
-    // If a strand carries many partitions, a few of them supply enough records for its dots.
-    let passages = strand
-        .passages
-        .iter()
-        .filter(|passage| passage.per_s(sheet.now) > 0.0 || strand.passages.len() == 1);
-    let passages = passages.take(3);
-    let mut passed: Vec<_> = passages
-        .flat_map(|passage| passage.since(from_us).take_while(|(at_us, _)| *at_us >= from_us))
+    // If a strand carries many partitions, three that are not idle supply enough records for its dots.
+    let is_only_flow = strand.flows.len() == 1;
+    let flows = strand.flows.iter();
+    let flows = flows.filter(|flow| flow.per_s(sheet.now) > 0.0 || is_only_flow).take(3);
+    let mut passed: Vec<_> = flows
+        .flat_map(|flow| flow.since(from_us).take_while(|(at_us, _)| *at_us >= from_us))
         .collect();
-    if strand.passages.len() > 1 {
+    // The records must be newest first, which those of a single flow already are.
+    if strand.flows.len() > 1 {
         sort_by_key(&mut passed, |(at_us, _)| std::cmp::Reverse(*at_us));
     }
     sheet.stream((edge, strand.rows), &courses, width, passed.into_iter());
 }
 
-/// Returns the strands of an edge, one for each pair of drawn rows, from top to bottom.
+/// Returns the strands of an edge, from top to bottom: one line for each pair of drawn rows that records pass between.
 fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports]) -> Vec<Strand<'w>> {
     let (from, to) = graph.edges[edge];
     let traffic = sheet.run.projections().system.of(graph.nodes[to].region);
+    // A stretch is a pair of rows, with the flow of records between them. Nothing flows if either end is down.
     let mut stretches = stretches(&graph.nodes[from], &graph.nodes[to], traffic, sheet.now);
     if ports[from].is_down || ports[to].is_down {
-        stretches.iter_mut().for_each(|(_, passage)| *passage = None);
+        stretches.iter_mut().for_each(|(_, flow)| *flow = None);
     }
     if stretches.is_empty() {
         // An edge without traffic still gets one strand, from card to card.
@@ -130,7 +134,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
 
     let is_shared = graph.readers_of(from).len() > 1;
     let mut strands: Vec<Strand> = Vec::new();
-    for ([left, right], passage) in stretches {
+    for ([left, right], flow) in stretches {
         // A row that the card does not draw on its own maps to the one that stands in for it. Stretches between the
         // same drawn rows share a strand.
         let drawn = |row: Option<RowKind>, card: usize| Some(ports[card].row(row?)?.of);
@@ -145,19 +149,19 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
                     edge,
                     rows,
                     courses: Vec::new(),
-                    passages: Vec::new(),
+                    flows: Vec::new(),
                     per_s: 0.0,
                 });
                 strands.len() - 1
             });
-        strands[index].passages.extend(passage);
-        strands[index].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
+        strands[index].flows.extend(flow);
+        strands[index].per_s += flow.map_or(0.0, |flow| flow.per_s(sheet.now));
     }
 
     let y_of =
         |row: Option<RowKind>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
-    let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
-    sort_by(&mut strands, |a, b| height(a).total_cmp(&height(b)));
+    let y_sum = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
+    sort_by(&mut strands, |a, b| y_sum(a).total_cmp(&y_sum(b)));
     strands
 }
 
@@ -180,13 +184,12 @@ pub(super) fn side_topic(group: Focus, role: ConsumerRole) -> Option<TopicId> {
 
 /// Returns the pairs of rows that records pass between on the edge from `from` to `to`, each with its flow.
 fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
-    // Returns one stretch for each partition that `party` has traffic with. `rows` gives the rows at both ends, where
-    // `None` is the card as a whole. `into_row` leads all partitions to the same row.
-    let each_partition = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowKind>; 2]| -> Vec<Stretch> {
-        let passages = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
-        passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
+    // Returns a stretch for each partition of `topic` that the writer or reader `party` has traffic with. All of them
+    // end at `row`. A row of `None` is the card as a whole.
+    let into_row = |party: Party, topic: Option<TopicId>, row: Option<RowKind>| -> Vec<Stretch> {
+        let flows = topic.into_iter().flat_map(|topic| traffic.flows(party, topic));
+        flows.map(|(_, flow)| ([None, row], Some(flow))).collect()
     };
-    let into_row = |party, topic, row: Option<RowKind>| each_partition(party, topic, &|_| [None, row]);
     match (&from.part, &to.part) {
         // No records reach a part that is not connected yet, or the producers.
         (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
@@ -203,9 +206,9 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
             };
             let written = traffic.flows(writer(from), topic);
             written
-                .map(|(index, passage)| {
-                    let passage = if is_stuck(index) { None } else { Some(passage) };
-                    ([None, Some(RowKind::Partition(index))], passage)
+                .map(|(index, flow)| {
+                    let flow = if is_stuck(index) { None } else { Some(flow) };
+                    ([None, Some(RowKind::Partition(index))], flow)
                 })
                 .collect()
         }
@@ -213,6 +216,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
             let written = |topic: Focus| into_row(writer(from), topic.topic_id(), Some(RowKind::Rest));
             to.internal_topics().flat_map(written).collect()
         }
+        // From each partition to the consumer that owns it.
         (_, Part::Group) => {
             let topic = from.focus.topic_id();
             let owned = positions(to.focus)
@@ -229,6 +233,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 .collect()
         }
         (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),
+        // A failed record enters the first retry topic.
         (_, Part::Retries) => into_row(
             writer(from),
             side_topic(to.focus, ConsumerRole::Retry(1)),
@@ -253,8 +258,10 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
     }
 }
 
-/// Returns the segments of a strand's line. `shift` moves an end that is in no row, so that the strands run side by
-/// side there. `pass` is the y at which the line passes the columns that it skips, and `gap` the width between two.
+/// Returns the segments of a line from the card `from` to the card `to`. `rows` has the row at each end, if any.
+///
+/// `shift` moves an end that is in no row down, so that the lines of an edge run side by side there. `pass` is the y at
+/// which the line passes the columns that it skips, if any, and `gap` is the space between two columns.
 fn courses(
     rows: [Option<RowKind>; 2],
     [from, to]: [&Ports; 2],
@@ -269,7 +276,7 @@ fn courses(
     let start = Point::new(from.rect.right(), y_of(rows[0], from));
     let end = Point::new(to.rect.x, y_of(rows[1], to));
     if end.x < start.x {
-        // To the other region, or back to an earlier topic.
+        // An edge that points left, to the other region or back to an earlier topic, joins the cards vertically.
         let is_downwards = from.rect.y < to.rect.y;
         let (start_y, end_y) = if is_downwards {
             (from.rect.bottom(), to.rect.y)

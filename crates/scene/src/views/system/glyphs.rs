@@ -8,6 +8,7 @@ use partitura_engine::base::System;
 pub(super) fn system(system: System, bounds: Rect) -> Vec<Shape> {
     let centre = bounds.centre();
     let size = (0.42 * bounds.w.min(bounds.h)).min(34.0);
+    // The coordinates below are relative to the centre, in units of `size`.
     let scaled = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
     let point = |x: f64, y: f64| Point::new(scaled(x, y).0, scaled(x, y).1);
     let mut path = PathData::default();
@@ -27,6 +28,7 @@ pub(super) fn system(system: System, bounds: Rect) -> Vec<Shape> {
             path.add_lines(&[scaled(-0.25, 0.0), scaled(0.25, 0.0)]);
             path.add_arrow(point(0.0, 0.0), point(0.25, 0.0), 0.2 * size);
         }
+        // A stack of two servers.
         _ => return machines(centre, 1.8 * size, 2, Ink::Soft),
     }
     vec![Ink::Soft.stroke((0.09 * size).max(1.2)).path(path)]

@@ -93,8 +93,8 @@ pub(super) struct Graph<'w> {
 }
 
 impl<'w> Graph<'w> {
-    /// Collects the parts of the run: both regions, the other message brokers, and the design board. A step about one
-    /// group gets only that group and its topic.
+    /// Collects the parts of the run: both regions, the other message brokers, and the design board. A lesson step
+    /// about one group gets only that group and its topic. A run with one region has only east.
     pub(super) fn new(sheet: &Sheet<'w>) -> Self {
         let mut graph = Self::default();
         let shown = sheet.focus;
@@ -112,6 +112,7 @@ impl<'w> Graph<'w> {
             graph.add_mirrors(east);
         }
         graph.add_other_brokers(east);
+        // A lesson has no design board, and neither has a run that follows a server.
         if !sheet.style.is_simplified && !sheet.run.is_live() {
             graph.add_board(&Board::from_run(sheet.run), east);
         }
@@ -150,7 +151,7 @@ impl<'w> Graph<'w> {
         let is_same = |node: &Node| node.name == name_in(region, name) && node.part.is_like(&part);
         self.nodes.iter().position(is_same).unwrap_or_else(|| {
             let mut name = name_in(region, name);
-            // A group can have the name of a topic.
+            // Node names must be unique, but a group can have the name of a topic.
             if self.nodes.iter().any(|node| node.name == name) {
                 name = format!("{name} {}", self.nodes.len());
             }
@@ -182,11 +183,16 @@ impl<'w> Graph<'w> {
         let regions = &world.setup().systems.regions;
         for topic in world.topics().filter(|topic| topic.framework().is_none()) {
             let name = &topic.topic().name;
-            // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
-            // These are east's remote topic and west's own copy of the mirrored topic.
-            let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_remote_topic(name);
+            // `concerns` is true for the mirrored topic, and for the remote topic that MirrorMaker copies into.
+            let is_in_mirroring = regions.concerns(name);
+            // Only east is active at first, so two topics would be empty boxes: the remote topic in the east, and the
+            // mirrored topic in the west. They are left out until they are used.
+            let is_spare = match region {
+                Region::East => regions.is_remote_topic(name),
+                Region::West => is_in_mirroring && !regions.is_remote_topic(name),
+            };
             let is_empty = || topic.rate() == 0 && topic.leaders_or_longest().all(|replica| replica.log().end() == 0);
-            let is_east_only = region == Region::West && !regions.concerns(name);
+            let is_east_only = region == Region::West && !is_in_mirroring;
             if is_east_only || (is_spare && is_empty()) {
                 continue;
             }
@@ -295,15 +301,16 @@ impl<'w> Graph<'w> {
     /// Adds each MirrorMaker between its source topic and its remote topic, in the region that it writes to.
     fn add_mirrors(&mut self, east: &'w World) {
         for region in Region::ALL {
+            // Returns the index of the node of the topic that `topic_of` picks in `region`.
             let find_node = |graph: &Self, region: Region, topic_of: fn(&'w World) -> Option<Focus<'w>>| {
                 let name = name_in(region, &topic_of(east.region(region)?)?.topic().name);
                 graph.nodes.iter().position(|node| node.name == name)
             };
             let source = find_node(self, region.other(), World::mirrored);
             let remote = find_node(self, region, World::remote_topic);
-            if let Some((source, remote)) = source
-                .zip(remote)
-                .filter(|(_, remote)| self.nodes[*remote].focus.mirror().is_some())
+            // The remote topic can exist without a MirrorMaker in its region.
+            if let Some((source, remote)) = source.zip(remote)
+                && self.nodes[remote].focus.mirror().is_some()
             {
                 let mirror = self.node(
                     System::Mirror.name(),
@@ -323,6 +330,7 @@ impl<'w> Graph<'w> {
             .into_iter()
             .filter(|system| world.other_broker(*system).is_some())
         {
+            // The Kafka topic whose records the other brokers get, too.
             let topic = world.beside_other_brokers();
             let producers = self.node(
                 &format!("producers of {}", topic.topic().name),

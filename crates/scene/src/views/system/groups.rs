@@ -28,8 +28,8 @@ use tiny_sort::stable::sort_by_key;
 /// The backlog from which a consumer names it.
 const MIN_BACKLOG: u64 = 5;
 
-/// Draws the card of a consumer group. If other groups read the same topic, each consumer names its own
-/// backlog.
+/// Draws the card of a consumer group, with its simulated and its real members. `shares_a_topic` says that other groups
+/// read the same topic. The topic's card shows only the slowest reader's lag, so each consumer then shows its own.
 pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
     let name = group.group().name();
@@ -65,12 +65,13 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             waiting @ MIN_BACKLOG.. if status.runs() => vec![format!("lag {}", grouped(waiting))],
             _ => Vec::new(),
         };
+        let has_partitions = app.consumer().owned().len() > 0;
         ConsumerLook {
             busy: utilization(card.sheet.run, group, number),
             shows_busy: true,
             severity: symptoms.of_node(node).map(|symptom| symptom.severity),
             notes,
-            ..ConsumerLook::new(Some(node), status, app.consumer().owned().len() > 0)
+            ..ConsumerLook::new(Some(node), status, has_partitions)
         }
     };
     let mut members: Vec<ConsumerLook> = group.own_apps().map(member).collect();
@@ -107,6 +108,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
 
     let is_down = count > 0 && members.iter().all(|member| member.status.is_gone());
     draw_members(card, members, bounds);
+    // A lesson that highlights the group means the selected one, in the east.
     if card.node.region == Region::East && group.group == card.sheet.focus.group {
         card.sheet.target(Target::Group, card.ports.rect);
     }
@@ -207,8 +209,9 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
         } else {
             ProcessStatus::Crashed
         };
-        // Otherwise the consumer would be drawn as idle.
+        // A consumer without partitions would be drawn as idle.
         let has_partitions = true;
+        // The messages that the consumer has prefetched or is processing. Consumers are numbered from 1.
         let waiting = other.held_by(usize::from(number - 1));
         ConsumerLook {
             notes: Vec::from_iter((waiting >= MIN_BACKLOG).then(|| format!("holds {}", grouped(waiting)))),
@@ -232,9 +235,11 @@ fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
         return draw_as_discs(card, &members, bounds);
     }
     if members.len() > card.max_rows {
+        // Faults sort first, then warnings, then the members without a symptom. Among equals, idle members come last.
         sort_by_key(&mut members, |member| {
             (member.severity.is_none(), member.severity, !member.has_partitions)
         });
+        // The last row counts its own member, too.
         let others = members.len() + 1 - card.max_rows;
         members.truncate(card.max_rows);
         if let Some(last) = members.last_mut() {
@@ -248,7 +253,7 @@ fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
     for (member, rect) in members.into_iter().zip(rects) {
         let shapes = card.sheet.consumer_card(&member).shapes(rect);
         card.shapes.extend(shapes);
-        // The consumers of another broker have the numbers of Kafka's, but a highlight means those of the group.
+        // Other cards use the same consumer numbers. A lesson that highlights one means a group's member in the east.
         let is_of_group = matches!(card.node.part, Part::Group) && card.node.region == Region::East;
         if is_of_group && let Some(NodeId::Consumer(number)) = member.node {
             card.sheet.target(Target::Consumer(number), rect);
@@ -262,7 +267,8 @@ fn draw_members(card: &mut Card, mut members: Vec<ConsumerLook>, bounds: Rect) {
     }
 }
 
-/// Draws all members as small discs in a single row. A member with a symptom is drawn as a cross.
+/// Draws all members as small discs in a single row. A member with a symptom is drawn as a cross, and one that is
+/// idle or not running as a dashed circle.
 fn draw_as_discs(card: &mut Card, members: &[ConsumerLook], bounds: Rect) {
     let pitch = (bounds.w / members.len() as f64).min(bounds.h).min(26.0);
     for (index, look) in members.iter().enumerate() {

@@ -62,7 +62,8 @@ impl<'w> CardLane<'w> {
 }
 
 impl<'w> Card<'_, 'w> {
-    /// Fills the card's body with lanes. They share one pitch.
+    /// Lays out `lanes` in the card's body, each as a label and a strip for its log. Only the labels are drawn here.
+    /// All strips have the same width per record.
     pub(super) fn lanes(&mut self, lanes: Vec<CardLane<'w>>) {
         let rows = Self::rows_in(self.body, lanes.len());
         let contents = Vec::from_iter(lanes.iter().map(CardLane::content));
@@ -82,10 +83,10 @@ impl<'w> Card<'_, 'w> {
             let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
             let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
             // A cell needs no space for an offset or a key, and is a little narrower than it is high.
-            let cells = Pitch::of_cells(
-                bounds.w,
-                self.sheet.cell_width(bounds, 0, false).min(0.8 * height).max(6.0),
-            );
+            let end_offset = 0;
+            let shows_keys = false;
+            let cell_width = self.sheet.cell_width(bounds, end_offset, shows_keys);
+            let cells = Pitch::of_cells(bounds.w, cell_width.min(0.8 * height).max(6.0));
             // The strips of a card zoom out together. `part` identifies the card, and there is no forecast of its load.
             let part = (&self.node.name, self.node.region as u8);
             let strip = Strip::new(
@@ -145,15 +146,17 @@ impl<'w> Card<'_, 'w> {
     }
 }
 
-/// Draws the strips of the card `id`, in front of its own layer.
+/// Draws the logs in the lanes of the card `id`, with the cursors of their readers and the lag of the slowest.
 pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
     let named = sheet.named.clone();
+    // This lets a tile show the initial of its key.
     sheet.lists_keys = true;
     let mut cursors = Vec::new();
     for (index, PlacedLane { lane, strip }) in lanes.into_iter().enumerate() {
         let ink = lane.symptom.map(severity_ink);
         let slowest = lane.cursors.iter().copied().min();
         let id = format!("strip-{index}-of-{id}");
+        // A lane without a log is drawn empty.
         let Some(log) = lane.log else {
             sheet.layer(id, symbols::open_lane(strip.rect, strip.slot(strip.end()), ink));
             continue;

@@ -134,7 +134,7 @@ impl LayoutInput {
         fitting.unwrap_or_else(|| self.stacked(1, 1))
     }
 
-    /// Returns the node indices of each connected component within a region, east first.
+    /// Returns the node indices of each band, east first. A band is a connected component within one region.
     fn members(&self) -> Vec<Vec<usize>> {
         // Each node starts as its own band. An edge merges two bands, and the lower index names the result.
         let mut band_of: Vec<usize> = (0..self.nodes.len()).collect();
@@ -164,9 +164,10 @@ impl LayoutInput {
         Band::new(members, &heights, &self.edges, if max_rows == 1 { 8.0 } else { 16.0 })
     }
 
-    /// Stacks the bands (the connected components of the graph) in up to `blocks` blocks, which stand side by side. A
-    /// node has at most `max_rows` rows.
-    fn stacked(&self, max_rows: usize, blocks: usize) -> MapLayout {
+    /// Stacks the bands (the connected components of the graph) in up to `max_blocks` blocks, which stand side by side.
+    /// A node has at most `max_rows` rows.
+    fn stacked(&self, max_rows: usize, max_blocks: usize) -> MapLayout {
+        let (available_w, available_h) = self.available;
         let bands: Vec<Band> = self
             .members()
             .iter()
@@ -179,40 +180,36 @@ impl LayoutInput {
             1 => (8.0, MARGIN),
             _ => (20.0, MARGIN),
         };
-        let blocks: Vec<&[Band]> = bands
-            .chunks(bands.len().div_ceil(if has_regions { 1 } else { blocks }).max(1))
-            .collect();
+        // The frame of a region spans the whole width, so regions cannot stand side by side.
+        let max_blocks = if has_regions { 1 } else { max_blocks };
+        let blocks: Vec<&[Band]> = bands.chunks(bands.len().div_ceil(max_blocks).max(1)).collect();
 
         let height_of = |block: &[Band]| block.iter().map(|band| band.height + band_gap).sum::<f64>() - band_gap;
         let height = blocks.iter().map(|block| height_of(block)).fold(1.0, f64::max);
         let region_label_height = if has_regions { 16.0 } else { 0.0 };
         // Widths are scaled by `unit` and heights by `stretch`, to fill the available space. A narrow map is stretched
         // less, so that its nodes do not get tall and thin. The limits are tuned by eye.
-        let unit = self.unit_for(&blocks, self.available.0 - 2.0 * margin);
+        let unit = self.unit_for(&blocks, available_w - 2.0 * margin);
         let width = self.width(&blocks, unit);
         let max_stretch = MAX_STRETCH.min(0.16 * unit).max(1.4);
-        let stretch =
-            ((self.available.1 - 2.0 * margin - region_label_height) / height).clamp(MIN_STRETCH, max_stretch);
-        let size = (
-            self.available.0.max((unit * width + 2.0 * margin).round()),
-            self.available
-                .1
-                .max((stretch * height + 2.0 * margin + region_label_height).round()),
-        );
+        let stretch = ((available_h - 2.0 * margin - region_label_height) / height).clamp(MIN_STRETCH, max_stretch);
+        // The map outgrows the available space if it cannot shrink enough.
+        let map_w = available_w.max((unit * width + 2.0 * margin).round());
+        let map_h = available_h.max((stretch * height + 2.0 * margin + region_label_height).round());
         let mut layout = MapLayout {
             nodes: vec![Rect::default(); self.nodes.len()],
             passes: vec![None; self.edges.len()],
             max_rows,
             gap: unit * GAP,
-            size,
+            size: (map_w, map_h),
         };
 
         // The blocks are centred in the picture.
-        let mut left = (size.0 - unit * width) / 2.0;
+        let mut left = (map_w - unit * width) / 2.0;
         for block in &blocks {
             let columns = self.columns(block, unit);
             let x_of = |column: usize| left + unit * columns[..column].iter().map(|width| width + GAP).sum::<f64>();
-            let mut top = (size.1 + region_label_height - stretch * height) / 2.0;
+            let mut top = (map_h + region_label_height - stretch * height) / 2.0;
             for band in *block {
                 for node in &band.nodes {
                     let x = x_of(node.column).round();

@@ -27,7 +27,7 @@ use graph::{Graph, Node, Part};
 use layout::MapLayout;
 use partitura_draw::{Rect, Tile};
 
-/// Draws the map.
+/// Draws the map of the whole system: a card for each part, the edges between them, and a strip of brokers below.
 pub(crate) fn draw(sheet: &mut Sheet) {
     let graph = Graph::new(sheet);
     let strip_height = brokers::height(sheet);
@@ -43,7 +43,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     systems::draw_regions(sheet, &graph, &layout);
 
     // The cards are built first, because the edges end at their rows. They are painted after the edges.
-    let mut cards = Vec::new();
+    let mut contents = Vec::new();
+    let mut ports: Vec<Ports> = Vec::new();
     for (index, node) in graph.nodes.iter().enumerate() {
         let rect = layout.nodes[index];
         // The names of all parts of the same kind as this one.
@@ -67,11 +68,12 @@ pub(crate) fn draw(sheet: &mut Sheet) {
             Part::ConsumersOf(system) => groups::draw_other_consumers(&mut card, *system),
             Part::Loose(id) => board::draw_loose(&mut card, id),
         }
-        let (shapes, lanes, ports) = card.finish();
-        cards.push(((shapes, lanes), ports));
+        // A card's ports are its bounds and those of its rows.
+        let (shapes, lanes, card_ports) = card.finish();
+        contents.push((shapes, lanes));
+        ports.push(card_ports);
     }
 
-    let (contents, ports): (Vec<_>, Vec<Ports>) = cards.into_iter().unzip();
     let strands = edges::draw(sheet, &graph, &layout, &ports);
     for (node, (shapes, lanes)) in graph.nodes.iter().zip(contents) {
         let id = format!("part-{}", node.name);
@@ -101,9 +103,11 @@ fn min_widths(sheet: &Sheet, graph: &Graph, names: &[String]) -> Vec<f64> {
             let note = if is_loose { board::NOT_CONNECTED } else { "" };
             return min_width_for(&part.name, Tile::MIN_FONT).max(min_width_for(note, Tile::MIN_FONT));
         }
+        // Only a lesson is simplified. Elsewhere, the remaining names may be shortened.
         if !sheet.style.is_simplified {
             return 0.0;
         }
+        // In a step about record sizes, the card of the producers needs space for its short title.
         if matches!(graph.nodes[index].part, Part::Producers) && sources::shows_size(sheet) {
             return min_width_for(sources::SHORT_TITLE, sheet.min_font);
         }

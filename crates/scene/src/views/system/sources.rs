@@ -38,6 +38,7 @@ pub(super) fn draw(card: &mut Card) {
     let symptoms = card.symptoms(card.focus);
     let setup = topic.topic();
     let writes = topic.writes();
+    // The records that wait in the producers because their writes fail or are late.
     let stuck: u64 = if symptoms.is_empty() {
         0
     } else {
@@ -52,10 +53,10 @@ pub(super) fn draw(card: &mut Card) {
 
     // Real producers are actual Kafka clients, whose rate can only be measured. Those that write for a group belong to
     // its card, so only those of no group count here.
-    let real = real_names(topic);
+    let real_title = real_names(topic);
     let producers = usize::from(setup.producers) + topic.real_producers_for(None).count();
     let shows_size = shows_size(card.sheet);
-    let rate = if real.is_some() {
+    let rate = if real_title.is_some() {
         topic.measured_rate()
     } else {
         topic.rate()
@@ -72,7 +73,7 @@ pub(super) fn draw(card: &mut Card) {
         facts.push(format!("{} too large", grouped(writes.too_large)));
     }
     let count = counted(producers as u64, "producer");
-    let name = real.as_deref().unwrap_or(&setup.producer.client_id);
+    let name = real_title.as_deref().unwrap_or(&setup.producer.client_id);
     // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.style.is_simplified;
     if is_named {
@@ -88,6 +89,7 @@ pub(super) fn draw(card: &mut Card) {
     let has_gate = shows_size || writes.too_large > 0;
     if is_named || has_gate {
         let mut bounds = card.body;
+        // The stuck records take the lower half of the body.
         if stuck > 0 {
             bounds.h /= 2.0;
             let below = Rect {
@@ -114,7 +116,8 @@ pub(super) fn draw(card: &mut Card) {
     }
 }
 
-/// Draws the same card as the other views, in the middle of the node. Stuck records lie below it.
+/// Draws the producers' card that the other views use, in the middle of the node's bounds. The `stuck` records, which
+/// wait in the producers, are a bar below it.
 fn plain_card(card: &mut Card, producers: usize, stuck: u64, heading: Heading) {
     const HEIGHT_EMS: f64 = 4.8;
     // Shrink the font until the card is 8.5 em wide, but keep it readable.
@@ -125,6 +128,7 @@ fn plain_card(card: &mut Card, producers: usize, stuck: u64, heading: Heading) {
 
     let name = if producers == 1 { "producer" } else { "producers" };
     let mut producer_card = ProducerCard::filling(rect, name, font);
+    // The label of a symptom replaces the note.
     producer_card.note = Some(heading.mark.as_ref().map_or(&heading.note, |mark| &mark.label).clone());
     let symptom = heading.mark.as_ref().map(|mark| severity_ink(mark.severity));
     card.shapes.extend(producer_card.shapes(symptom));
@@ -157,6 +161,7 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
     let record_side = (opening * (bytes / limit).sqrt()).max(4.0);
     let x = bounds.right() - 3.0;
 
+    // The wall is at the right edge, with the opening in its middle.
     let mut wall = PathData::lines(&[(x, bounds.y), (x, y - opening / 2.0 - 3.0)]);
     wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, bounds.bottom())]);
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
@@ -164,6 +169,7 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
     let is_refused = card.focus.writes().too_large > 0 && card.may_reveal_outcome();
     let record = around(Point::new(x - 6.0 - record_side / 2.0, y), record_side, record_side);
     card.shapes.push(Ink::Edge.fill().record(record));
+    // The symbol of the producer goes left of the record, if there is space.
     let free_width = record.x - bounds.x;
     if free_width >= 16.0 {
         let radius = (0.4 * free_width).min(0.3 * bounds.h).min(20.0);

@@ -35,11 +35,12 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
             .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)))
     };
     // A subject is a key without its salt. Its bar sums all salted variants.
-    let count_of = |subject| {
+    let count_of = |subject: KeyId| {
         let counts = running_apps()
             .flat_map(|(_, app)| app.stores())
             .flat_map(|store| &store.counts);
-        let of_subject = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
+        let is_variant = |key: KeyId| key == subject || group.dictionary().plain(key) == subject;
+        let of_subject = counts.filter(|((_window, key), _)| is_variant(*key));
         of_subject.map(|(_, count)| u64::from(*count)).sum()
     };
     let expected = expected_counts(card).into_iter().take(COLUMNS);
@@ -55,7 +56,7 @@ pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
         .map(|(_, count, expected)| *count.max(expected))
         .max()
         .unwrap_or(0) as f64;
-    // The counts grow without limit, so the scale keeps the bars below the top.
+    // The scale follows the highest bar, and leaves space for 6 more records and 12 pixels above it.
     let height_per_record = (floor - bounds.y - 12.0).max(0.0) / (max_count + 6.0);
     let pitch = bounds.w / columns.len().max(1) as f64;
 

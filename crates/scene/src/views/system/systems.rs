@@ -53,19 +53,21 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
     if heading.is_down {
         heading.facts.push(status.simple_label());
     }
+    // During a lesson's question, a symptom could give the answer away.
     if card.may_reveal_outcome() {
         heading.mark = mark(card, system);
     }
 
     if let Some(other) = world.other_broker(system) {
+        // A record is identified by its subject and its sequence number.
         let queued = other.queued().map(|item| (item.subject, item.sequence));
         card.queue(other.waiting(), queued);
         heading.is_down = other.outage().is_some();
     } else if system == System::Database
         && let Some(database) = world.database()
     {
-        let rows = database.rows().iter().rev().map(|row| (row.subject, row.sequence));
-        return draw_database(card, heading, rows);
+        let newest_first = database.rows().iter().rev().map(|row| (row.subject, row.sequence));
+        return draw_database(card, heading, newest_first);
     } else {
         card.shapes.extend(glyphs::system(system, card.body));
     }
@@ -101,7 +103,8 @@ fn mark(card: &Card, system: System) -> Option<SymptomMark> {
             .map(Service::failed)
             .filter(|failed| *failed > 0)
             .map(|failed| format!("{} not sent", grouped(failed))),
-        // With Connect, a missing event may still come, unless a snapshot has skipped it.
+        // Each row should have an event in Kafka. With Connect, a missing one may still come, unless a snapshot has
+        // skipped it.
         System::Database if world.connect().is_none() || world.database()?.skipped_by_snapshot() > 0 => {
             let missing = card.focus.agreement()?.missing_events;
             (missing > 0).then(|| format!("{} without an event", grouped(missing)))
@@ -146,7 +149,8 @@ pub(super) fn draw_sink(card: &mut Card) {
             .push(format!("{} stored twice", grouped(effects.repeated)));
     }
 
-    // A duplicate count only overwrites its row, so it does no harm.
+    // Duplicates are a fault only in a sink that has a name. They do no harm if the topic holds counts, because a
+    // repeated count only overwrites its row.
     let has_counts = group
         .setup()
         .writers_of(group.topic)
@@ -161,7 +165,7 @@ pub(super) fn draw_sink(card: &mut Card) {
     draw_database(card, heading, newest.into_iter().map(|(_, record)| record));
 }
 
-/// Draws a database as a cylinder, with its newest rows on top.
+/// Draws a database as a cylinder, with as many of `rows` as fit. They come newest first, and fill it from the top.
 fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
     const LINE_PITCH: f64 = 21.0;
     let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
@@ -178,7 +182,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     };
     for (index, line) in Card::rows_in(bounds, lines).enumerate() {
         let line = Rect { h: 16.0, ..line };
-        // A named record that is in no row is drawn at the start of the first line.
+        // A highlighted or followed record that is in no row is drawn at the start of the first line.
         if index == 0 {
             card.ports.tile_bounds = Rect { w: 13.0, ..line };
         }
@@ -189,7 +193,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     card.head(side.y, heading);
 }
 
-/// A frame around the parts of each region, if the run has two.
+/// Draws a frame around the parts of each region, if the run has two.
 pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) {
     if graph.nodes.iter().all(|node| node.region == Region::East) {
         return;

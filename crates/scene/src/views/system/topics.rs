@@ -64,9 +64,11 @@ struct Reader<'n, 'w> {
 }
 
 impl Reader<'_, '_> {
-    /// Returns the next offset that the group reads in the partition.
+    /// Returns the next offset that the group reads in the partition: its consumer's position, or else its committed
+    /// offset, or else an estimate.
     fn next_offset(&self, card: &Card, id: PartitionId, replica: &Replica) -> Offset {
         let focus = self.node.focus;
+        // A share group has no single position, so the offset follows from its lag.
         if let Part::ShareGroup(_, group) = &self.node.part {
             let lag = group
                 .partitions
@@ -91,7 +93,7 @@ impl Reader<'_, '_> {
             .find(|(other, ..)| *other == id)
             .and_then(|(_, position, _)| *position);
         let committed = || focus.committed_offset(focus.group().name(), id).flatten();
-        // A group that has not processed anything yet may start at the end of the log.
+        // A group whose consumers have not processed anything yet may start at the end of the log, so it shows no lag.
         let fallback = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
             replica.high_watermark()
         } else {
@@ -101,7 +103,8 @@ impl Reader<'_, '_> {
     }
 }
 
-/// Draws a topic with a lane for each partition. Each reader has a cursor on it.
+/// Draws a topic with a lane for each partition. Each of `readers` has a cursor on it. `writer` is the group whose
+/// changelog the topic may be.
 pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Node>) {
     let topic = card.focus;
     let readers: Vec<Reader> = readers
@@ -109,6 +112,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         .map(|node| Reader {
             node,
             positions: positions(node.focus),
+            // The progress of a reader that restores its state by replaying this topic.
             restored: restored_share(node.focus, Restore::Replay),
             symptoms: match node.part {
                 Part::Group => card.symptoms(topic.world().on(topic.topic, node.focus.group)),
@@ -151,7 +155,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         }
     }
     card.lanes(lanes);
-    // A partition target is only an index, so only the selected topic has them. A run with one region has only east.
+    // A lesson highlights a partition by its index alone, which means one of the selected topic, in the east.
     if (topic.topic, card.node.region) == (card.sheet.focus.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowKind::Partition(index) = row.of {
@@ -250,7 +254,8 @@ fn lane<'w>(
         cursors.push((share * end as f64) as Offset);
     }
 
-    // A transaction marker takes an offset, but is not a record.
+    // The backlog is that of the slowest cursor. It counts as 0 if only transaction markers are left, which take
+    // offsets but are not records.
     let has_record = |from: &Offset| {
         log.entries_between(*from, end)
             .any(|entry| !entry.batch.records().is_empty())
@@ -301,8 +306,9 @@ fn keep_the_worst(lanes: &mut Vec<CardLane>, max_lanes: usize) {
             std::cmp::Reverse(backlog_class(lane)),
         )
     });
+    // The last lane stands for these, including itself. Its label is only their number, so the exact backlog can decide
+    // which of them it shows.
     let others = lanes.len() + 1 - max_lanes;
-    // The last lane has no identity to keep, so the exact backlog decides which one it shows.
     sort_by_key(&mut lanes[max_lanes - 1..], |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(lane.waiting))
     });
@@ -330,6 +336,7 @@ pub(super) fn draw_retries(card: &mut Card) {
         keep_the_worst(&mut lanes, card.max_rows);
     }
     card.lanes(lanes);
+    // The name of the first retry topic ends in its number, so the title reads as a range, such as `1…3`.
     let name = card.focus.topic_for(ConsumerRole::Retry(1));
     let title = if tiers.len() > 1 {
         format!("{}…{}", name, tiers.len())

@@ -42,7 +42,8 @@ struct Walk<'a, 'w> {
     stops: Vec<Stop>,
 }
 
-/// Draws a tile for each named record wherever it has stopped on its way through the graph.
+/// Draws a tile for each highlighted or followed record wherever it has stopped on its way through the graph. A topic
+/// delivers a record to each of its readers, so one record can have several tiles.
 pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &[Strand]) {
     let trails = &sheet.run.projections().system.trails;
     for trail in sheet.named.clone().iter().filter_map(|(id, _)| trails.of(*id)) {
@@ -64,8 +65,9 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
         let Some(origin) = (0..visits.len()).find(|node| visits[*node].is_some() && !is_fed(*node)) else {
             continue;
         };
-        // The walk begins with the tile of instance 0, and collects a stop wherever a branch ends.
-        walk.follow_onwards(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
+        // The walk collects a stop wherever a branch ends. The instance tells the tiles of one record apart.
+        let instance = 0;
+        walk.follow_onwards(&visits, &mut vec![origin], instance, vec![ports[origin].rect.centre()]);
 
         // Only one tile has the record's name: the first that waits, or else the first.
         let stops = walk.stops;
@@ -87,8 +89,8 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                 tile.without_name()
             });
             if index == named_index {
-                let subject = sheet.shown.palette.text(trail.id.0);
-                let sequence = trail.id.1;
+                let (subject, sequence) = trail.id;
+                let subject = sheet.shown.palette.text(subject);
                 let verb = if stop.waits { "waits in" } else { "has reached" };
                 let description = format!(
                     "Record {sequence} about {subject} {verb} {}.",
@@ -109,6 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
 impl Walk<'_, '_> {
     /// Returns where the record is or was in `node`; `None` if it has not reached that node.
     fn visit(&self, node: &Node) -> Option<Visit> {
+        // A hop is one step of the record, such as being sent, stored or read. The latest one in `node` counts.
         let in_region = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
         let mut hops = in_region.map(|(_, hop)| *hop).rev();
         let topic = node.focus.topic_id();
@@ -170,13 +173,16 @@ impl Walk<'_, '_> {
         matches!(last, Some(Hop::Sent(_, id)) if !node.focus.is_listed(id.topic))
     }
 
-    /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
+    /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far, and adds a stop
+    /// wherever a branch ends.
+    ///
     /// `visits` has its visit to each node, `instance` identifies its tile, and `route` is the tile's way so far.
     fn follow_onwards(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
         let graph = self.graph;
         let Some(&node) = path.last() else { return };
         let visit = visits[node].unwrap_or_default();
         let is_topic = matches!(graph.nodes[node].part, Part::Topic);
+        // Leaving out the nodes of `path` keeps the walk out of cycles.
         let next: Vec<usize> = graph
             .fed_by(node)
             .map(|(next, _)| next)
@@ -217,6 +223,7 @@ impl Walk<'_, '_> {
             }
             branches += 1;
         }
+        // The record has gone no further. If it ends in a retry topic, it has failed to be processed.
         if branches == 0 {
             let has_failed = matches!(graph.nodes[node].part, Part::Retries);
             self.stop(Stop {

@@ -65,9 +65,10 @@ impl Axis {
         format!("{sign}{}", text.strip_prefix('0').unwrap_or(&text))
     }
 
-    /// Draws the axis. Its lines reach down to `floor`.
+    /// Draws the time axis with its clock, and a labelled line at each window border that reaches down to `floor`.
     pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel, floor: f64) {
         let font = sheet.font;
+        let (sheet_width, _) = sheet.size;
         // The clock takes the height below the labels, and the axis runs through its centre.
         let radius = (self.bottom - font - 10.0) / 2.0;
         let y = self.bottom - radius - 1.0;
@@ -84,7 +85,7 @@ impl Axis {
             let label = label.fit(0.6 * self.span);
             let half = label.width() / 2.0 + 1.0;
             let baseline = label.at.y;
-            shapes.push(Ink::Soft.text(label.at(x.min(sheet.size.0 - half).max(half), baseline)));
+            shapes.push(Ink::Soft.text(label.at(x.min(sheet_width - half).max(half), baseline)));
         }
         shapes.extend([Ink::Line.stroke(1.5).path(borders), Ink::Edge.stroke(1.5).path(line)]);
         sheet.layer("axis", shapes);
@@ -93,8 +94,9 @@ impl Axis {
 
     /// Draws the clock at the current time, and below it the dashed line at which records arrive.
     fn draw_clock(&self, sheet: &mut Sheet, centre: Point, radius: f64, floor: f64) {
+        let (sheet_width, _) = sheet.size;
         // The clock shrinks near the edges, so that it stays inside the picture.
-        let radius = radius.min(centre.x).min(sheet.size.0 - centre.x);
+        let radius = radius.min(centre.x).min(sheet_width - centre.x);
         let second_hand_angle = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;
         // One line draws both hands: from the tip of a fixed short hand, through the centre, to the second hand.
         let hands = PathData::lines(&[
@@ -110,8 +112,9 @@ impl Axis {
         let now = self.time_text(sheet.now.cast_signed());
         let label = text_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
         let baseline = label.at.y;
+        // The label is right of the clock if it fits there, and otherwise left.
         let label_distance = radius + 5.0;
-        let label = if centre.x + label_distance + label.width() < sheet.size.0 {
+        let label = if centre.x + label_distance + label.width() < sheet_width {
             label.at(centre.x + label_distance, baseline)
         } else {
             label.end().at(centre.x - label_distance, baseline)

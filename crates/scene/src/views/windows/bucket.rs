@@ -65,6 +65,7 @@ impl Bucket {
         let middle = self.rect.centre().x;
         let floor = self.rect.bottom() - WALL;
         if self.has_tiles() {
+            // Tiles fill the bucket in centred layers, from the floor up. `columns` is how many fit into a layer.
             let mut rest = number;
             for (layer, columns) in self.columns().enumerate() {
                 if rest < columns {

@@ -28,17 +28,19 @@ pub(crate) fn applies(world: &World) -> bool {
     world.setup().groups.iter().any(model::has_windows)
 }
 
+/// Draws a time axis, and below it a row for each state store of a windowed count, with a bucket for each window.
 pub(crate) fn draw(sheet: &mut Sheet) {
-    // The time axis is above `top`, and the rows are below it.
-    let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
+    let (_, sheet_height) = sheet.size;
+    // The time axis is above `top`, and the rows are below it, with a margin of 4 pixels at the other three sides.
+    let top = (0.12 * sheet_height).clamp(44.0, 66.0);
     // At least two rows, so that two applications can always be compared.
-    let max_rows = (((sheet.size.1 - top - 4.0) / MIN_ROW) as usize).max(2);
+    let max_rows = (((sheet_height - top - 4.0) / MIN_ROW) as usize).max(2);
     let Some(model) = WindowsModel::new(sheet.focus, &sheet.run.projections().streams, max_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
-    let rows_height = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
+    let rows_height = (sheet_height - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
     // Half a pixel of tolerance keeps rounding errors from growing the sheet.
-    if top + rows_height + 4.0 > sheet.size.1 + 0.5 {
+    if top + rows_height + 4.0 > sheet_height + 0.5 {
         sheet.grow_to(top + rows_height + 4.0);
     }
     let axis = Axis::new(sheet, &model, top);

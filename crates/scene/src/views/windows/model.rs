@@ -85,6 +85,7 @@ impl WindowsModel {
         let all = shown.world().topics().flat_map(Focus::groups);
         let main = [shown].into_iter().chain(all).find(|app| has_windows(app.group()))?;
         let config = &main.group().application.stream;
+        // Other applications on the same topic get rows too, if their windows have the same size and so fit the axis.
         let is_alike =
             |app: &Focus| has_windows(app.group()) && app.group().application.stream.window_us == config.window_us;
         let mut stores: Vec<(Focus, Option<&StateStore>)> =
@@ -103,14 +104,17 @@ impl WindowsModel {
         let size_us = config.window_us.cast_signed();
         let now = main.now().cast_signed();
         let newest = stores.iter().filter_map(|(_, store)| stream_time((*store)?)).max();
-        // The axis follows the clock, unless the records are far from it.
+        // The anchor is the latest time that the axis must show: the later of the clock and the newest stream time. If
+        // they are more than two windows apart, it is the stream time.
         let anchor = match newest {
             Some(newest) if newest.abs_diff(now) > 2 * config.window_us => newest,
             newest => newest.map_or(now, |newest| newest.max(now)),
         };
         let windows = Windows::new(config);
-        // The anchor is in the last window, but the axis does not begin before the run unless the anchor does.
-        let from = (windows.start_of(anchor) - (WINDOWS - 1) * size_us).max(windows.start_of(anchor.min(0)));
+        // The anchor is in the last of the `WINDOWS` windows. But the axis does not begin before the run, at time 0,
+        // unless the anchor is earlier.
+        let earliest_from = windows.start_of(anchor.min(0));
+        let from = (windows.start_of(anchor) - (WINDOWS - 1) * size_us).max(earliest_from);
         let rows = stores
             .iter()
             .map(|(app, store)| WindowRow::new(*app, *store, from, activity));
@@ -184,10 +188,12 @@ impl WindowRow {
         };
         Self {
             group: app.group().name().to_owned(),
+            // The row names its partition only if there are several.
             partition: if partitions > 1 { partition } else { None },
             grace_us: config.grace_us,
             stream_time: store.and_then(stream_time),
             late: app.stream().late,
+            // The records that this store should get in one window, at the configured rate.
             expected: u64::from(app.rate()) * config.window_us / 1_000_000 / u64::from(partitions),
             windows: (0..WINDOWS).map(|index| window(from + index * size_us)).collect(),
         }

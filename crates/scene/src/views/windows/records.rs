@@ -111,22 +111,25 @@ impl WindowRecords<'_> {
         let mut resting = Vec::new();
         let mut shapes = Vec::new();
         let mut travellers = Vec::new();
+        // `progress` goes from 0 at the clock to 1 in the bucket.
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
                 let route = self.way(record, self.bucket.clamp_inside(position, self.large()));
                 let side = self.large();
-                let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
+                let (subject, _) = record.id;
+                let ink = Ink::without_letters(sheet.shown.palette.colour(subject));
                 shapes.push(ink.stroke(3.0).path(trail(&route, progress)));
                 if progress == 1.0 {
                     shapes.extend(tick_symbol(self.mouth(record), 0.45 * side));
                 }
+                // A record can be counted in several rows, so the row tells its tiles apart.
                 let tile = sheet.tile(
                     record.id,
                     self.row as u16,
                     around(point_along(&route, progress), side, side),
                 );
-                travellers.push(tile.with_text(sheet.shown.palette.text(record.id.0)).along([route[0]]));
+                travellers.push(tile.with_text(sheet.shown.palette.text(subject)).along([route[0]]));
             } else if progress < 1.0 {
                 let route = self.way(record, position);
                 let rect = around(point_along(&route, progress), side, side);
@@ -181,6 +184,7 @@ impl WindowRecords<'_> {
             if has_trail {
                 shapes.push(ink.stroke(3.0).path(trail(&route, progress)));
             }
+            // A record that has landed gets a coloured frame.
             if progress == 1.0 {
                 shapes.push(
                     ink.fill()

@@ -46,12 +46,13 @@ impl RowLayout {
 pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, rect: Rect, capacity: u64) {
     let layout = RowLayout::new(rect, sheet.font);
     for window in &row.windows {
+        // The bucket is centred in its window, and takes the share `MOUTH` of the window's width, `axis.span`.
         let x = axis.start_x(window.start) + (1.0 - MOUTH) / 2.0 * axis.span;
-        let own = Rect::new(x, layout.mouth, MOUTH * axis.span, layout.floor - layout.mouth);
+        let bounds = Rect::new(x, layout.mouth, MOUTH * axis.span, layout.floor - layout.mouth);
         let records = WindowRecords {
             axis,
             window,
-            bucket: &Bucket::new(own, capacity),
+            bucket: &Bucket::new(bounds, capacity),
             row: index,
             top: layout.top,
         };
@@ -69,22 +70,24 @@ fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layo
     let id = format!("window-{}-{number}", records.row);
     // The lid waits for the records that were counted, and are still on their way.
     let is_shut = window.is_closed && records.on_their_way(sheet) == 0;
+    // How far the lid is shut, from 0 to 1.
     let shut_share = f64::from(is_shut);
     let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
     let rect = bucket.rect;
-    let height = layout.mouth - layout.top;
+    let space_above = layout.mouth - layout.top;
 
     let mut shapes = bucket.body(has_begun, shut_share);
     shapes.extend(bars(axis, window, row, layout, sheet.font));
     if has_begun {
-        shapes.push(bucket.lid(shut_share, (0.7 * height).min(0.2 * axis.span)));
+        shapes.push(bucket.lid(shut_share, (0.7 * space_above).min(0.2 * axis.span)));
     }
-    let padlock_size = (0.3 * height).clamp(15.0, 38.0);
+    let padlock_size = (0.3 * space_above).clamp(15.0, 38.0);
     let padlock_foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
     if is_shut {
         shapes.extend(symbols::padlock(padlock_foot, padlock_size, Ink::Text));
     }
     if has_begun {
+        // The count stands right of the padlock, and includes only the records that have landed.
         let count = grouped(window.count.saturating_sub(records.on_their_way(sheet)));
         let label = text_at(
             padlock_foot.x + 0.6 * padlock_size,
@@ -141,6 +144,7 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font:
         shapes.extend(part(to).map(|whole| ink.fill().faded(0.25).rect(whole, 2.0)));
         shapes.extend(part(to.min(stream_time_x)).map(|passed| ink.fill().rect(passed, 2.0)));
     }
+    // A padlock marks the end of the grace period, if that is on the axis.
     if axis.has(window.closes_at) {
         let size = layout.bar + 3.0;
         let ink = if window.is_closed { Ink::Text } else { Ink::Edge };
@@ -152,7 +156,8 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font:
         let label = text_at(closes + size + 6.0, y + layout.bar / 2.0, font, "grace ends");
         let bounds = label.bounds();
         // The label must fit the line of the bar, end before the next window does, and lie ahead of the stream time.
-        let next_end = axis.x(2 * window.end - window.start);
+        let size_us = window.end - window.start;
+        let next_end = axis.x(window.end + size_us);
         let fits = layout.bar + 3.0 >= font && bounds.right() < next_end && stream_time_x < bounds.x;
         if fits {
             shapes.push(Ink::Soft.text(label));
@@ -161,7 +166,7 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font:
     shapes
 }
 
-/// The marker of the stream time, and the name of the row.
+/// Draws an arrow at the row's stream time, and the row's title with its grace period.
 fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usize, layout: &RowLayout) {
     let font = sheet.font;
     let width = sheet.size.0;
@@ -211,7 +216,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
     sheet.say(description.clone());
     let hotspot = sheet.hotspot(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
     hotspot.value = Some(row.late);
-    // The way of a late record can cross the title.
+    // The title gets a background, because the trail of a late record can cross it.
     shapes.extend([Ink::Paper.fill().rect(title.bounds(), 0.0), Ink::Text.text(title)]);
     sheet.layer(format!("stream-time-{index}"), shapes);
 }

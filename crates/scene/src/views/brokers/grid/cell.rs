@@ -73,11 +73,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
                 continue;
             };
             let layout = CellLayout::new(rect);
-            // A cell shows no consumer's cursor (`None`), and no keys (`false`).
-            let strip = Replica::strip(sheet, row, &replicas, None, layout.strip, false);
+            // A cell shows no consumer's cursor, and no keys.
+            let cursor = None;
+            let shows_keys = false;
+            let strip = Replica::strip(sheet, row, &replicas, cursor, layout.strip, shows_keys);
 
             let edge = match replica.role {
-                // The ISR has an outline already, and the crown marks its leader.
+                // With the detail `Sync`, the ISR has an outline already, so the leader gets only its crown.
                 Role::Leader if !sheet.style.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
                 Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
                 Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
@@ -88,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             shapes.extend(labels(sheet, row, replica, &layout).into_iter().map(Shape::Text));
             sheet.layer(format!("cell-{}", replica.id()), shapes);
 
-            replica.draw_log(sheet, row, &strip, None);
+            replica.draw_log(sheet, row, &strip, cursor);
             // The `true` draws the high watermark at full thickness.
             if let Some(x) = replica.watermark(sheet, &strip)
                 && strip.has_cells()

@@ -33,8 +33,8 @@ const MIN_PITCH: f64 = 22.0;
 /// their own.
 pub(super) type ConsumerSlot<'v> = (Option<&'v ConsumerView>, Rect);
 
-/// Lays out the cards of the consumers. If not all fit, the worst consumers get a card, in the order of the rows that
-/// they own.
+/// Lays out the cards of the consumers in the right column. If not all fit, the worst consumers get a card, in the
+/// order of the rows that they own, and a last card without a consumer (`None`) stands for the rest.
 pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
     let grid = &cluster.grid;
     if !grid.parts.consumers {
@@ -47,9 +47,9 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
     };
 
     let mut consumers: Vec<&ConsumerView> = cluster.view.consumers.iter().collect();
+    // There is always space for one consumer, and for the card of the rest.
     let max_cards = ((height / MIN_PITCH) as usize).max(2);
     let has_rest = consumers.len() > max_cards;
-    // If not all fit, those in trouble get a card, and the last card stands for the rest.
     if has_rest {
         let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
         // A symptom counts most, then the rough size of the lag, and then owning a row that is drawn.

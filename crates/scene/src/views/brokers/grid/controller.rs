@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
         );
     }
 
-    let ring_x = |column: &Rect| Some(grid.ring(*column)?.0.x);
+    let ring_x = |column: &Rect| grid.ring(*column).map(|(centre, _)| centre.x);
     let first_ring_x = grid.columns.first().and_then(ring_x);
     let last_ring_x = grid.columns.last().and_then(ring_x);
     let Some((first_ring_x, last_ring_x)) = first_ring_x.zip(last_ring_x) else {
@@ -48,6 +48,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
         return Vec::new();
     };
 
+    // The card is centred above the brokers' session rings, and stays inside the picture.
     let height = (grid.above.h * CARD_HEIGHT_SHARE).max(MIN_CARD_HEIGHT).floor();
     let width = (grid.size.0 * CARD_WIDTH_SHARE).min(MAX_CARD_WIDTH);
     let left = ((first_ring_x + last_ring_x - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);

@@ -46,6 +46,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
         && let Some(old_slot) = CrownSlot::find(cluster, row, former)
     {
         shapes.push(arrow(sheet, &old_slot, &slot, cluster.grid.gap()));
+        // A deposed leader still believes that it leads.
         let state = if old_slot.role == Role::Deposed {
             CrownState::Stale
         } else {
@@ -54,6 +55,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
         shapes.push(crown(old_slot.centre, slot.width, state));
     }
 
+    // An absent leader is one that is elected, but whose broker does not answer.
     let is_unresponsive = partition.leader.is_none() || slot.role == Role::Absent;
     let state = if is_unresponsive {
         CrownState::Unresponsive

@@ -89,6 +89,7 @@ impl HorizontalLayout {
             before_consumers,
         } = Spacing::new(is_wide, brokers);
 
+        // Each of these constants yields a width for the available space. A picture without consumers is a close-up.
         let producers_width = if !parts.buffer {
             PRODUCERS.of(available)
         } else if is_wide && !parts.consumers {
@@ -96,6 +97,7 @@ impl HorizontalLayout {
         } else {
             PRODUCERS_WITH_BUFFER.of(available)
         };
+        // The last column is that of the consumers, with a gap before it.
         let (before_last, last_width) = if parts.consumers {
             (before_consumers, consumers_width(available))
         } else {

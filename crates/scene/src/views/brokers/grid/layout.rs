@@ -53,7 +53,8 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    /// Chooses the parts from the details of the step and the size of the picture.
+    /// Chooses the optional parts of the picture from the step's details and the picture's size. `rolling` and `lamps`
+    /// say whether there is a rolling restart to show, and whether there are alerts.
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
         let details = sheet.style.details;
         let is_close_up = details.is_close_up();
@@ -62,6 +63,7 @@ impl Parts {
         let row_count = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let (width, height) = sheet.size;
         let has_space = !is_outside_lesson || height >= HEIGHT_WITHOUT_ROWS + COMFORTABLE_PITCH * row_count;
+        // `hash` is the line that explains the partition of the last key.
         let has_space_for_hash =
             has_space && height >= HEIGHT_FOR_HASH && (!is_outside_lesson || width >= WIDTH_FOR_HASH);
         Self {

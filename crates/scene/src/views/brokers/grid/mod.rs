@@ -60,7 +60,8 @@ impl Cluster<'_> {
     }
 }
 
-/// Lays out the grid with rows for as many `candidates` as fit, and draws all its parts.
+/// Draws the grid: a column for each broker, and a row for as many partitions of `candidates` as fit. `rolling` is the
+/// progress of a rolling restart, if the run has one.
 pub(super) fn draw<'v>(
     sheet: &mut Sheet<'v>,
     candidates: RowCandidates<'v>,
@@ -116,7 +117,8 @@ pub(super) fn draw<'v>(
     rows::draw_badges(sheet, &cluster);
     crown::draw(sheet, &cluster);
 
-    // A close-up shows only what its step is about.
+    // A badge names the worst symptom outside the grid, such as a network fault. A close-up has none, because it shows
+    // only what its lesson step is about.
     let mark = if sheet.style.details.is_close_up() {
         None
     } else {

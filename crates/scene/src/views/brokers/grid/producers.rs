@@ -62,7 +62,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .symptoms
         .of_producers()
         .map(|symptom| severity_ink(symptom.severity));
-    let mut shapes = symbols::card(rect, false, symptom);
+    let is_down = false;
+    let mut shapes = symbols::card(rect, is_down, symptom);
     let stuck: u64 = cluster
         .rows
         .iter()
@@ -81,7 +82,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         "Producers"
     };
     let label_y = rect.y + grid.header - 0.5 * font;
-    // While records are stuck, their count replaces the name.
+    // While records are stuck, their count replaces the name. The label is the first variant that fits, if any.
     let (ink, variants) = if stuck == 0 {
         (Ink::Text, vec![name.to_owned()])
     } else {
@@ -92,6 +93,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .map(|text| line(label_y, text))
         .find(|label| label.width() <= rect.w + 2.0);
 
+    // The producer's symbol takes the part of the header above the label.
     let symbol_height = grid.header - if label.is_some() { LINE_HEIGHT * font } else { 0.0 };
     let centre = Point::new(rect.centre().x, rect.y + 2.0 + symbol_height / 2.0);
     shapes.extend(symbols::producer(
@@ -134,7 +136,8 @@ fn buffer_shapes(sheet: &Sheet, cluster: &Cluster, row: &PartitionRow) -> Vec<Sh
     let count_height = if rect.h >= HEIGHT_FOR_COUNT { COUNT_HEIGHT } else { 0.0 };
     let space = Rect::new(rect.x, rect.y + count_height, rect.w, rect.h - count_height).inset(MIN_PADDING);
     let stack = Stack::with_side(space, (space.w / SQUARES_PER_ROW).max(MIN_SQUARE));
-    // The level approaches the top, so that any backlog fits and still visibly grows.
+    // The fill level approaches 1 but never reaches it, so that any backlog fits and still visibly grows. It is about
+    // two thirds at `scale_records`. A square stands for at least one record.
     let scale_records = f64::from(sheet.focus.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / scale_records.max(MIN_SCALE_RECORDS)).exp();
     let squares = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
@@ -203,6 +206,7 @@ fn blocked_route(cluster: &Cluster, row: &PartitionRow, symptom: &Symptom) -> Ve
     });
     let target = awaited.filter(|id| !partition.isr.contains(id)).or(partition.leader);
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
+        // There is no such broker, as in a partition without a leader. The route ends below the partition's name.
         return vec![start, Point::new(grid.names.centre().x, client_y)];
     };
 
@@ -235,6 +239,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
         return;
     }
 
+    // Prefer the key of the first highlighted record, and then a key that the lesson step points at.
     let explained_key = sheet.named.first().map(|((subject, _), _)| *subject).or_else(|| {
         sheet.shown.pointed.targets.iter().find_map(|target| match target {
             Target::Key(subject) => Some(*subject),
@@ -245,7 +250,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
     let space = cluster.grid.above;
     let label = |text: String| text_at(space.x, HASH / 2.0, HASH_FONT.max(sheet.min_font), text).mono();
     if let [first, .., last] = &lines[..] {
-        // If the whole computation does not fit, its middle steps are left out, and then its first.
+        // `or` falls back to a shorter label if one does not fit: first without the middle steps, then only the last.
         let label = label(lines.join("  ")).or(
             label(format!("{first}  {last}")).or(label(last.clone()), space.w),
             space.w,

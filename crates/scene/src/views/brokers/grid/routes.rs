@@ -26,7 +26,8 @@ const TILE_GAP_SHARE: f64 = 0.36;
 const TILE_WIDTH_SHARE: f64 = 0.02;
 const MIN_TILE_SIDE: f64 = 7.0;
 
-/// Draws each row's routes, solid while records pass and else dashed, and then the records and `hearts` in flight.
+/// Draws each row's routes, solid while records pass and else dashed, and then the messages in flight.
+/// `readers` are the consumers with their cards, and `hearts` the shapes of the heartbeats in flight.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[ConsumerSlot], hearts: Vec<Shape>) {
     let width = (STROKE_SHARE * cluster.grid.gap()).clamp(MIN_STROKE, MAX_STROKE);
     let mut all_routes = Vec::new();
@@ -73,6 +74,7 @@ fn courses(
     // on the route's line `y`, and the point on the edge.
     let port =
         |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
+    let turn_radius = 0.0;
 
     // The route to a consumer passes below the remaining columns, and then curves to the consumer's card.
     let NodeId::Broker(broker) = to else {
@@ -82,7 +84,7 @@ fn courses(
         let [down, outlet] = port(source, CONSUME_PORT, client_y);
         let end = Point::new(grid.columns.last()?.right(), client_y);
         let to_the_card = Course::Horizontal(end, Point::new(card.x - 1.0, card.centre().y));
-        return Some([Course::through(&[outlet, down, end], 0.0), vec![to_the_card]].concat());
+        return Some([Course::through(&[outlet, down, end], turn_radius), vec![to_the_card]].concat());
     };
 
     let target = cluster.cell(row, BrokerId(broker))?;
@@ -94,5 +96,5 @@ fn courses(
         let [corner, inlet] = port(target, REPLICATION_PORT, replica_y);
         vec![outlet, down, corner, inlet]
     };
-    Some(Course::through(&points, 0.0))
+    Some(Course::through(&points, turn_radius))
 }

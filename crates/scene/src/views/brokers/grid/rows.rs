@@ -40,6 +40,8 @@ const MIN_BADGE_DROP: f64 = 7.0;
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();
+    // A close-up shows only what its lesson step is about. It is the only grid without consumers.
+    let is_close_up = !grid.parts.consumers;
     let Rect { x: left, w: width, .. } = grid.names;
     let right = grid.columns[grid.columns.len() - 1].right();
     for row in &cluster.rows {
@@ -47,11 +49,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let name_bounds = grid.in_row(row.index, left, width);
         let row_bounds = grid.in_row(row.index, left, right - left);
 
-        // Only a close-up has no consumers, and it draws a problem in its own shapes.
-        let symptom = if grid.parts.consumers {
-            cluster.symptoms.of_partition(index)
-        } else {
+        // A close-up draws the problem itself in detail, so its row needs no tint or colour.
+        let symptom = if is_close_up {
             None
+        } else {
+            cluster.symptoms.of_partition(index)
         };
         if symptom.is_some_and(Symptom::is_fault) {
             shapes.push(
@@ -72,15 +74,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
         shapes.push(ink.text(text_at(left, name_bounds.centre().y, font, label.text).strong()));
 
-        // A close-up highlights its partitions by drawing no others.
-        sheet.target(
-            Target::Partition(index),
-            if grid.parts.consumers {
-                row_bounds
-            } else {
-                around(name_bounds.centre(), name_bounds.w - NAME_MARGIN, NAME_HEIGHT)
-            },
-        );
+        // A lesson step rings the whole row. A close-up draws no other partitions, so there it rings only the name.
+        let highlight_bounds = if is_close_up {
+            around(name_bounds.centre(), name_bounds.w - NAME_MARGIN, NAME_HEIGHT)
+        } else {
+            row_bounds
+        };
+        sheet.target(Target::Partition(index), highlight_bounds);
         let id = format!("row-P{index}");
         let click = Click::on(Target::Partition(index));
         sheet.hotspot(id, name_bounds, descriptions::of_row(sheet, row), click);
@@ -123,6 +123,7 @@ fn add_opener(sheet: &mut Sheet, index: u16, name: Rect) {
 fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
     let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.symptoms);
     let mut healths: Vec<PartitionHealth> = others.iter().map(health).collect();
+    // Sorting puts the worst first, and equal ones next to each other.
     sort(&mut healths);
     let mut parts = vec![counted(healths.len() as u64, "more partition")];
     parts.extend(healths.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
@@ -178,6 +179,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
         let symptom = cluster.symptoms.of_partition(row.partition.index);
+        // A row has one badge, for the first that applies: lost records, a symptom, or a hot partition.
         let badge = if row.lost > 0 {
             Badge {
                 is_filled: true,
@@ -201,7 +203,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
         );
         shapes.extend(badge.sized(sheet.badge_font()).shapes(position));
     }
-    // Records travel in the same gap, and would cover a badge in a layer.
+    // Records travel in the same gap. `labels` are painted in front of all layers, so they cannot cover a badge.
     sheet.drawing.labels.extend(shapes);
 }
 

@@ -47,8 +47,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     };
     let mut badges = vec![release_badge];
 
-    // The cluster-wide `min.insync.replicas` is shown when an ISR is smaller than the value in the brokers'
-    // configuration files.
+    // The second badge shows the first that applies: a finalization that was just refused, the cluster-wide
+    // `min.insync.replicas`, or the versions of dedicated controllers.
+    // Finalizing can set a cluster-wide minimum that overrides the one in the brokers' configuration files. That
+    // matters once an ISR is below the files' value, and a lower minimum gets a warning.
     let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
     let has_short_isr = cluster.view.partitions.iter().any(is_short);
     if let Some(refused) = world.last_not_done()
@@ -71,6 +73,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         badges.push(Badge::new(format!("controller {versions}"), Ink::Soft));
     }
 
+    // From left to right: the padlock, and as many badges as fit.
     let font = sheet.badge_font();
     let mut shapes = Vec::new();
     let mut position = Point::new(cluster.grid.columns[0].x, above.y + BADGE_TOP);

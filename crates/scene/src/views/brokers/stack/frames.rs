@@ -15,7 +15,8 @@ const TURN_RADIUS: f64 = 12.0;
 /// The width of a tooth of the zigzag that shows a network cut.
 const TOOTH: f64 = 9.0;
 
-/// Draws the boxes and the controller, and returns the heartbeats in flight.
+/// Draws the box of each broker's row (its shelf). If heartbeats are shown, also draws the controller, and each
+/// broker's session ring and wire to it. Returns the shapes of the heartbeats in flight.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
     let layout = &stack.layout;
     let mut hearts = Vec::new();
@@ -86,6 +87,7 @@ fn labels(sheet: &Sheet, stack: &Stack, shelf: &Shelf, look: &BrokerLook) -> Vec
     let ink = look.ink.unwrap_or(Ink::Text);
     let fault = blank(ink).fitting(&look.faults, width);
     let has_third_line = shelf.name.h >= 4.2 * sheet.font;
+    // A fault takes the line of the role unless there is space for both. A broker without a replica has no role.
     let role = match role {
         _ if fault.is_some() && !has_third_line => None,
         None => blank(Ink::Faint).fitting(&["no replica".to_owned()], width),
@@ -119,6 +121,7 @@ fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
             let above = pair[0].frame;
             let amplitude = (0.12 * stack.layout.gap).max(2.0);
             let y = above.bottom() + amplitude + 2.0;
+            // The corners are alternately above and below `y`.
             let corner = |tooth: u32| {
                 (
                     above.x + TOOTH * f64::from(tooth),
@@ -136,8 +139,8 @@ fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
 /// Draws the leader's crown. After a leader change it moves, and a faint one stays with the former leader.
 pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     let partition = stack.row.partition;
-    let wearer = stack.crowned(sheet)?;
-    let shelf = stack.shelf(wearer)?;
+    let leader = stack.crowned(sheet)?;
+    let shelf = stack.shelf(leader)?;
 
     // The crown has a column left of the broker's name. If that is too narrow, it sits on the shelf's corner.
     let column_width = shelf.name.x - shelf.frame.x;
@@ -154,7 +157,7 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
 
     let mut shapes = Vec::new();
     let role = |broker| stack.replica(broker).map(|(replica, _)| replica.role);
-    if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != wearer)
+    if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != leader)
         && let Some(former_shelf) = stack.shelf(former)
     {
         // A deposed leader still believes that it leads.
@@ -165,16 +168,16 @@ pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
         };
         shapes.push(crown(centre_on(former_shelf), width, state));
 
-        // An arrow shows where the crown came from.
+        // An arrow shows where the crown came from. It keeps a gap to both crowns, whether it points up or down.
         let (from, to) = (centre_on(former_shelf), centre_on(shelf));
-        let reach = 0.7 * width.copysign(to.y - from.y);
-        let (start, tip) = (Point::new(from.x, from.y + reach), Point::new(to.x, to.y - reach));
+        let gap = 0.7 * width.copysign(to.y - from.y);
+        let (start, tip) = (Point::new(from.x, from.y + gap), Point::new(to.x, to.y - gap));
         let mut arrow = Course::Arc(start, tip, 0.0).path();
         arrow.add_arrow(start, tip, 0.2 * width);
         shapes.push(Ink::Crown.stroke(0.08 * width).path(arrow));
     }
 
-    let is_unresponsive = partition.leader.is_none() || role(wearer) == Some(Role::Absent);
+    let is_unresponsive = partition.leader.is_none() || role(leader) == Some(Role::Absent);
     let state = if is_unresponsive {
         CrownState::Unresponsive
     } else {

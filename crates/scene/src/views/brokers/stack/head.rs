@@ -15,7 +15,8 @@ const GAP: f64 = 10.0;
 /// The most lost records that get a square.
 const MAX_LOST: u64 = 60;
 
-/// Draws the line above the stack. `is_opened` tells whether the user has opened the partition from the overview.
+/// Draws the header above the stack of replicas: the producers' card, the partition's name, and one notice.
+/// `is_opened` tells whether the user has opened the partition from the overview.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
     let layout = &stack.layout;
     let row = &stack.row;
@@ -42,7 +43,8 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
         )
         .value = Some(stuck);
 
-    // The parts follow each other from the left, and the most urgent one gets the space that is left.
+    // The space right of the name goes to the most urgent notice: lost records, a symptom outside the brokers, a lost
+    // quorum that no controller card shows, or else the dedicated controllers.
     let y = layout.head.centre().y;
     let x = draw_name(sheet, stack, layout.head.x + GAP, is_opened) + GAP;
     let rest = Rect::new(x, layout.head.y, layout.head.right() - GAP - x, layout.head.h);
@@ -104,8 +106,8 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
     let bounds = name.bounds().inset(-2.0);
     sheet.layer("rows", vec![Shape::Text(name)]);
 
-    // A close-up highlights its partition by drawing no others, so a step that points at it needs no ring, unless it
-    // has a label to show.
+    // No other partition is drawn, so a lesson step that points at this one needs no ring around it, unless the step
+    // has a label for it.
     sheet.target(Target::Partition(index), bounds);
     let has_label = sheet
         .shown

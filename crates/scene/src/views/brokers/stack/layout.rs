@@ -106,12 +106,13 @@ impl<'v> Layout<'v> {
         let brokers = Vec::from_iter(view.brokers.iter().filter(has_shelf));
         let count = brokers.len().max(1) as f64;
 
-        // From the top: the cards, and a gap above each shelf. The last shelf has half a gap below it.
+        // From the top: the cards, and then the shelves. `pitch` is the height of a shelf with the gap above it.
         let margin = spacing.margin * font;
         let head_height = ProducerCard::height(font, height >= EMS_FOR_TALL_CARDS * font * count);
         let top_margin = margin.min(0.015 * height);
         let bottom_margin = 0.75 * font;
         let free_height = height - head_height - top_margin - bottom_margin;
+        // A tenth of a pitch stays free below the last shelf.
         let pitch = (free_height / (count + 0.1))
             .clamp(MIN_PITCH_EMS * font, MAX_PITCH_EMS * font)
             .floor();
@@ -144,6 +145,7 @@ impl<'v> Layout<'v> {
         // The trunk is the space left of the shelves, in which the producer's ribbon comes down.
         let left = margin + spacing.trunk * font;
 
+        // Inside a shelf, from the left: the space for the crown, the broker's name, and the strip.
         let shelf = |(index, broker): (usize, &'v BrokerView)| {
             let frame = Rect::new(left, card.y + gap + pitch * index as f64, right - left, pitch - gap);
             let name = Rect::new(left + spacing.crown * font, frame.y, spacing.name * font, frame.h);

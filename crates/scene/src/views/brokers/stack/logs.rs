@@ -18,8 +18,8 @@ const DUPLICATE: u16 = u16::MAX;
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
     let row = &stack.row;
     for (replica, strip) in &stack.replicas {
-        let is_read = replica.role.has_crown();
-        let read_up_to = if is_read { stack.cursor } else { None };
+        let is_leader = replica.role.has_crown();
+        let read_up_to = if is_leader { stack.cursor } else { None };
         let free_slot = replica.draw_log(sheet, row, strip, read_up_to);
         replica.add_hotspot(sheet, row, strip.rect);
 
@@ -35,8 +35,9 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
             sheet.caption(CaptionStyle::Patched, variants);
         }
 
+        // The marks on the log: acknowledgements, and on the leader also the group's offsets and the high watermark.
         let mut shapes = acknowledgements(sheet, stack, replica, strip);
-        if is_read {
+        if is_leader {
             if let Some(position) = stack.cursor {
                 if sheet.style.details.has(Detail::Commits)
                     && let Some(committed) = row.partition.committed
@@ -98,8 +99,8 @@ fn draw_watermark(sheet: &mut Sheet, stack: &Stack, leader: &Replica, strip: &St
         .iter()
         .map(|(_, strip)| strip.rect)
         .reduce(|all, rect| all.union(&rect))?;
-    let is_leaders = true;
-    let line = watermark(x, (strips.y - 3.0, strips.bottom() + 3.0), is_leaders);
+    let is_on_leader = true;
+    let line = watermark(x, (strips.y - 3.0, strips.bottom() + 3.0), is_on_leader);
     sheet.front.push(line);
 
     // The caption may go into the gap above any follower's row (its shelf), or below the last strip, on either side of
@@ -140,9 +141,10 @@ fn draw_duplicate(sheet: &mut Sheet, stack: &Stack, strip: &Strip, slot: Rect) -
         return None;
     }
 
-    // The tile shows its key (`true`). `DUPLICATE` tells it from the tile of the original, and it enters from the top
-    // of the strip.
-    let tile = sheet.keyed_tile(id, DUPLICATE, slot, true).with_look(RecordLook::Void);
+    // `DUPLICATE` gives the tile another id than that of the original. It enters from the top of the strip.
+    let shows_key = true;
+    let tile = sheet.keyed_tile(id, DUPLICATE, slot, shows_key);
+    let tile = tile.with_look(RecordLook::Void);
     sheet.record(
         tile.named("duplicate, dropped".to_owned())
             .along([Point::new(slot.centre().x, strip.rect.y)]),

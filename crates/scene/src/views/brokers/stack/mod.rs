@@ -49,7 +49,8 @@ impl Stack<'_> {
     }
 }
 
-/// Lays out the stack for the first of the `candidates`, and draws all its parts.
+/// Draws one partition of the `candidates` as a stack: the logs of its replicas one below the other, with their offsets
+/// aligned.
 pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     sheet.emphasise_logs();
     let is_opened = candidates.is_opened;
@@ -71,6 +72,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     let owner = consumers
         .iter()
         .find(|consumer| consumer.owned.iter().any(|owned| owned.partition == partition.index));
+    // The cursor marks the next offset that the group reads. Without an owner, that is the committed offset.
     let cursor = if has_consumers {
         partition.position.or(partition.committed)
     } else {

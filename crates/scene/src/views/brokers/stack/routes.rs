@@ -34,7 +34,8 @@ pub(super) fn card(sheet: &Sheet, stack: &Stack) -> Rect {
     }
 }
 
-/// Draws all lines, and returns them as the routes of the records.
+/// Draws the lines of the stack: the producers' ribbon to the leader, the followers' fetches, and the line to the
+/// consumer's `card`. Returns them as the routes on which records travel.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficRoute> {
     let layout = &stack.layout;
     // While the partition has no leader, the crown stays with the last one.
@@ -60,6 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
         _ => None,
     });
 
+    // Draw the ribbon to the addressed leader, then the other routes, and then the line to the consumer.
     let width = (RIBBON_SHARE * layout.gap).clamp(MIN_RIBBON, MAX_RIBBON);
     let ribbon = |courses: &[Course]| Ink::Edge.stroke(width).flat().faded(0.5).path(path_along(courses));
     let mut shapes = Vec::from_iter(to_leader.as_deref().map(ribbon));
@@ -167,9 +169,10 @@ fn draw_fetch(sheet: &mut Sheet, stack: &Stack, route: &TrafficRoute) -> Option<
     Some(())
 }
 
-/// Draws a named record that is still in the producers, where their ribbon begins.
+/// Draws the first highlighted record that is not stored yet and has not left the producers, where their ribbon begins.
 fn draw_unstored(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     let is_waiting = |record: &&NamedRecord| {
+        // A record with a leg is drawn on its way instead.
         let has_left = sheet.legs().iter().any(|leg| leg.record == record.id);
         record.partition == stack.row.partition.index
             && record.offset.is_none()
@@ -207,6 +210,7 @@ fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Opt
         shelf.frame.right() - left,
         height,
     );
+    // The records are drawn only if the picture shows the producers' buffer.
     let stuck = if sheet.style.details.has(Detail::Buffer) {
         row.waiting
     } else {

@@ -63,7 +63,7 @@ pub(in crate::views::flow) fn draw_lines(
             };
 
             if owners.is_empty() {
-                // The only consumer of a group will get the partition back.
+                // If the group has only one consumer, that one will get the partition, so the line leads to its card.
                 let only_card = if of_group().count() == 1 {
                     of_group().next()
                 } else {
@@ -129,15 +129,16 @@ fn without_owner(line: &ReaderLine, is_attached: bool) -> Vec<Shape> {
     vec![line.idle(Ink::Warn), loose_end.circle(line.end(), LOOSE_END_RADIUS)]
 }
 
-/// Draws the line of a consumer that reads, with the copies on it. If it is behind, the line has the scale of the ribbons.
+/// Returns the line to a consumer that is reading, and draws the records that travel on it. If the consumer is behind,
+/// the width shows its rate, on the scale of the producers' ribbons. Otherwise the line is thin.
 fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLine, ribbons: &Ribbons) -> Shape {
     let index = row.partition.index;
-    let read = record_flow(sheet.run, flow.groups[group].party, row.id);
-    let width = read.map_or(0.0, |read| read.per_s(sheet.now)) * ribbons.width_per_rate;
+    let reads = record_flow(sheet.run, flow.groups[group].party, row.id);
+    let width = reads.map_or(0.0, |reads| reads.per_s(sheet.now)) * ribbons.width_per_rate;
     // Small changes of the rate are ignored, so that the width does not flicker.
     let width = sheet.settle(("out", index, group), width, MIN_WIDTH_CHANGE);
 
-    // The rate out only says something new if it differs from the rate in.
+    // A consumer that keeps up reads at the producers' rate, which their ribbon already shows.
     let is_behind = row.read_symptom.is_some();
     let thinnest = THINNEST.min(0.5 * row.bounds.margin_below());
     let widest = (LINE_SHARE * row.bounds.margin_below()).min(MAX_WIDTH_SHARE * sheet.size.0);
@@ -146,8 +147,8 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
     } else {
         thinnest
     };
-    if let Some(read) = read {
-        sheet.copies(line, width, read, Row::INSTANCE, group as u16);
+    if let Some(reads) = reads {
+        sheet.copies(line, width, reads, Row::INSTANCE, group as u16);
     }
     line.live(width)
 }
@@ -155,6 +156,7 @@ fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLi
 /// Draws the copy of a record that blocks its partition, in front of the consumer that fails at it. A ring shows the
 /// time to the next attempt.
 fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -> Option<()> {
+    // The first cursor is the shown group's.
     let blocking = sheet.run.record_that_blocks(row.id, row.cursors[0]?)?;
     let record = StoredRecord::at(row.log?, blocking.offset)?;
 
@@ -167,6 +169,7 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
         .named(format!("failed {}×", blocking.attempts))
         .with_look(RecordLook::Failed);
 
+    // The next attempt comes when the pause of the partition ends, or else after the retry delay.
     let delay_us = sheet.focus.group().application.delay_after(blocking.attempts);
     let next_us = blocking
         .paused_until_us
@@ -175,7 +178,8 @@ fn draw_blocking(sheet: &mut Sheet, flow: &Flow, row: &Row, line: &ReaderLine) -
         tile = tile.timed(next_us.saturating_sub(sheet.now) as f64 / (next_us - blocking.tried_us) as f64);
     }
     // The copy travels along the line, unless it is a followed record, which has come this way already.
-    let is_new = !sheet.is_followed(record.id);
-    sheet.record_once(tile.along(line.points().filter(|point| is_new && point.x < bounds.x)));
+    let travels = !sheet.is_followed(record.id);
+    let route = line.points().filter(|point| travels && point.x < bounds.x);
+    sheet.record_once(tile.along(route));
     Some(())
 }

@@ -64,7 +64,7 @@ pub(super) fn members(sheet: &Sheet, flow: &Flow) -> Vec<Member> {
         let name = group.focus.group().name();
         for consumer in group.view.consumers.iter().filter(|consumer| *consumer.group == *name) {
             let mut member = member(sheet, flow, group, index, consumer);
-            // With several groups, and in a close-up, a card has the name of its service.
+            // With several groups, and in a close-up, a card is named after its group rather than by its number.
             if flow.groups.len() > 1 || flow.is_close_up {
                 member.look = member.look.named_after(name);
             }
@@ -72,7 +72,7 @@ pub(super) fn members(sheet: &Sheet, flow: &Flow) -> Vec<Member> {
         }
     }
 
-    // A utilization gets a number where it is the point: outside a lesson, or beside a consumer that cannot keep up.
+    // All cards show their utilization as a number if the picture shows the load, or if any consumer cannot keep up.
     let is_saturated = |member: &Member| member.look.busy >= Some(NEARLY_SATURATED);
     let shows_busy = sheet.style.details.has(Detail::Load) || members.iter().any(is_saturated);
     members
@@ -119,6 +119,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
     // It still processes a record, but the group has gone on without it.
     let is_thrown_out = consumer.busy && membership.is_none() && group.view.group.members > 0;
     let is_blocked = symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked);
+    // The note on the card says the first thing that applies.
     look.notes = if status == ConsumerStatus::Crashed && sheet.style.hides_results {
         // The time left could give away the answer to the lesson's open question.
         Vec::new()
@@ -137,6 +138,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
     Member {
         partitions: match status {
             ConsumerStatus::Works => consumer.owned.iter().map(|owned| owned.partition).collect(),
+            // Such a consumer keeps its partitions until the coordinator removes it from the group.
             ConsumerStatus::Crashed | ConsumerStatus::Hangs => {
                 membership.map_or_else(Vec::new, |member| member.assigned.clone())
             }
@@ -195,19 +197,23 @@ fn share_member(flow: &Flow, member: &ShareMemberView) -> Member {
     } else {
         member.process.into()
     };
+    let has_partitions = !member.partitions.is_empty();
+    let group_index = 0;
+    // `holds` counts the records that the member has acquired.
     let holds = (member.holds > 0 && status.runs()).then(|| format!("holds {}", member.holds));
     let look = ConsumerLook {
         name: Some(format!("member {}", member.node.number())),
         notes: Vec::from_iter(holds),
         severity: flow.symptoms.of_node(member.node).map(|symptom| symptom.severity),
-        ..ConsumerLook::new(Some(member.node), status, !member.partitions.is_empty())
+        ..ConsumerLook::new(Some(member.node), status, has_partitions)
     };
     Member {
+        // A consumer that the coordinator no longer counts as a member has no partitions.
         partitions: if member.is_member {
             member.partitions.clone()
         } else {
             Vec::new()
         },
-        ..Member::new(look, 0)
+        ..Member::new(look, group_index)
     }
 }

@@ -83,7 +83,8 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
             let target = member.look.node.map(|node| Target::Consumer(node.number()));
             target.is_some_and(|target| sheet.shown.pointed.targets.contains(&target))
         };
-        // In the order of their rows, and then those with a symptom. `false` sorts first.
+        // Members that are pointed at or read a visible row come first, in the order of their rows. Among equals, those
+        // with a symptom come first. `false` sorts before `true`.
         sort_by_cached_key(&mut members, |member| {
             let number = member.look.node.map(NodeId::number);
             let row = first_row(member);
@@ -94,7 +95,8 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
                 number,
             )
         });
-        // A consumer of the other partitions would sit beside a row that it does not read.
+        // With an overview row, a consumer that reads only partitions in it gets no card. It would sit beside a row
+        // that it does not read.
         let is_shown =
             |member: &&Member| layout.overview.is_none() || first_row(member).is_some() || is_pointed(member);
         let shown_count = members.iter().take_while(is_shown).count();
@@ -152,7 +154,8 @@ fn summary(rest: &[Member]) -> Member {
     }
 }
 
-/// Draws the cards, and makes them clickable. `output` can replace a card's note with its own.
+/// Draws the consumers' cards, and makes them clickable. `output`, the column that shows the result of their work, can
+/// replace a card's note with its own.
 pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output: Option<&Output>) {
     for Card { member, rect } in cards {
         let mut look = member.look.clone();
@@ -174,6 +177,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
             .concat()
         };
 
+        // A card is a consumer, a member of a share group, or the summary of all that have no card.
         let (id, click) = match look.node {
             Some(NodeId::Consumer(number)) => (format!("consumer-{number}"), Click::on(Target::Consumer(number))),
             Some(node) => (format!("member-{}", node.number()), Click::NOTHING),
@@ -215,6 +219,7 @@ fn draw_workers(sheet: &mut Sheet, flow: &Flow, member: &Member, card: Rect, dia
         } else {
             RecordLook::Plain
         };
+        // `IN_HAND` gives the tile another id than that of the same record in the log. It comes from the symbol.
         let tile = sheet.keyed_tile(
             (task.subject, task.sequence),
             IN_HAND,
@@ -242,7 +247,8 @@ fn describe(name: &str, member: &Member, look: &ConsumerLook) -> String {
         1..=MAX_LISTED => Some(format!("has {}", partitions.join(", "))),
         count => Some(format!("has {count} partitions")),
     });
-    parts.extend(look.busy.map(|busy| percent_rounded((1_000.0 * busy) as u64) + " busy"));
+    let busy_per_mille = look.busy.map(|busy| (1_000.0 * busy) as u64);
+    parts.extend(busy_per_mille.map(|per_mille| percent_rounded(per_mille) + " busy"));
     if !member.workers.is_empty() {
         let at_work = member.workers.iter().flatten().count();
         parts.push(format!("{at_work} of {} workers have a record", member.workers.len()));

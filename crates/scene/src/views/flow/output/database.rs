@@ -67,12 +67,13 @@ impl Database {
             Shape::Text(of_sent.or(line(y + 1.2 * font, Ink::Soft, "stored".to_owned()), body.w)),
         ];
 
-        // A pile approaches the database's width, and never exceeds it.
+        // A pile is a bar of duplicates. It approaches the database's width as they grow, and never exceeds it.
         let pile = |records: u64, top: f64| {
             let width = body.w * records as f64 / (records as f64 + RECORDS_AT_HALF_WIDTH);
             Rect::new(x - width / 2.0, top, width, font)
         };
         let repeated_ink = sheet.shown.ink_of(IntendedSymptom::Repeated);
+        // Writes the count with the first of `words` that has space.
         let mut caption_count = |records: u64, y: f64, ink: Ink, words: [&str; 2]| {
             let labels = words.map(|word| {
                 sheet

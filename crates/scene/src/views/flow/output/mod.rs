@@ -40,7 +40,8 @@ pub(super) enum Output {
 }
 
 impl Output {
-    /// Chooses the one output that the picture shows; `None` if it needs no such column.
+    /// Chooses what the column right of the consumers shows as the result of their work; `None` if it needs no such
+    /// column. By priority: a database, a service that they call, the order of reading, or the sum of their counts.
     pub(super) fn new(sheet: &Sheet, flow: &Flow) -> Option<Self> {
         if flow.share_group.is_some() {
             return None;
@@ -50,21 +51,22 @@ impl Output {
         // `details.has` says that a detail is allowed, and `is_chosen` that it was asked for, which takes priority.
         let is_asked = |detail| details.is_chosen(detail);
         let is_down = sheet.focus.is_sink_down();
-        let has_names = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
+        let has_records_to_order = details.has(Detail::Order) && names::named(sheet, flow).len() > 1;
         if is_asked(Detail::Effects) {
             return Some(Self::Database(Database::new(sheet)));
         }
         if is_down || is_asked(Detail::Service) {
             return Some(Self::Service { is_down });
         }
-        if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
+        if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_records_to_order) {
             return Some(Self::Order(order::read_records(sheet, flow)));
         }
         if !details.has(Detail::Sum) {
             return None;
         }
 
-        // The sum is about one subject. It matters most for one whose records are split over several keys.
+        // The sum is about one subject. It matters most for one whose records are split over several keys, as by a
+        // salt. A beginner's picture shows a sum even without such a subject.
         let routes = flow.traffic.routes.all(sheet.now);
         let mut split_routes = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
         let split_subject = split_routes.find_map(|route| route.subject);
@@ -145,6 +147,7 @@ impl Output {
             h: height,
             ..column
         };
+        // A line from each consumer, for a database or a service. The sum and the order draw their own.
         let mut calls = PathData::default();
         cards
             .iter()
@@ -162,7 +165,7 @@ impl Output {
     }
 }
 
-/// Draws the service that the consumers call for each record.
+/// Draws the service that the consumers call for each record, in `body`. `calls` are the lines from their cards.
 fn service(sheet: &Sheet, body: Rect, calls: PathData, is_down: bool) -> Vec<Shape> {
     let (ink, pen, state) = if is_down {
         (Ink::Bad, Ink::Bad.stroke(1.5).dashed(), "down")

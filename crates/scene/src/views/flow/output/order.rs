@@ -38,7 +38,7 @@ pub(super) fn read_records(sheet: &Sheet, flow: &Flow) -> Vec<ReadRecord> {
         let (handler, handled) = named.handled?;
         let (_, label) = sheet.named.iter().find(|(id, _)| *id == named.id)?;
         let (subject, sequence) = named.id;
-        // A record only counts as late relative to the other records in the list.
+        // A record is late if a newer one with the same key was read before it. Only records in this list count.
         let overtakes = |(_, other): &(usize, &NamedRecord)| {
             let (other_subject, other_sequence) = other.id;
             other.turn < named.turn && other_subject == subject && other_sequence > sequence
@@ -63,7 +63,8 @@ pub(super) fn description(records: &[ReadRecord]) -> Option<String> {
     (!names.is_empty()).then(|| format!("Read in this order: {}.", names.join("; ")))
 }
 
-/// Draws the list in `column`: a box for each record with a line from its consumer, or an empty box if it is unread.
+/// Draws the named records in `column`, in the order of reading. Each of the read `records` has a box with a line from
+/// its consumer. Each unread one has an empty box.
 pub(super) fn shapes(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -71,7 +72,7 @@ pub(super) fn shapes(
     records: &[ReadRecord],
     cards: &[Card],
 ) -> Vec<Shape> {
-    // On a phone, a second name on the record in its log would have to cover other records.
+    // A listed record has its name here. On a phone it loses the one in its log, which would cover other records.
     if sheet.is_narrow() {
         let is_listed = |tile: &&mut Tile| records.iter().any(|record| record_of(tile) == Some(record.id));
         for tile in sheet.drawing.tiles.iter_mut().filter(is_listed) {
@@ -79,6 +80,7 @@ pub(super) fn shapes(
         }
     }
 
+    // An order needs at least two boxes.
     let count = names::named(sheet, flow).len().max(2);
     let entry_pitch = (column.h / count as f64).min(MAX_PITCH_EMS * sheet.font);
     let gap = (0.14 * entry_pitch).min(sheet.font);
@@ -110,11 +112,13 @@ pub(super) fn shapes(
         };
         shapes.push(Ink::Panel.fill().edged(edge_ink, edge_width).rect(entry, RADIUS));
 
-        let (bounds, labels) = content(sheet, record, entry, records.len() > 1);
+        let has_rank = records.len() > 1;
+        let (bounds, labels) = content(sheet, record, entry, has_rank);
         shapes.extend(labels.into_iter().map(Shape::Text));
-        // The tile shows its key (`true`), and travels along the line. The record's name is among the labels.
+        // The tile travels along the line. It needs no name, because that is among the labels.
+        let shows_key = true;
         let tile = sheet
-            .keyed_tile(record.id, LISTED, bounds, true)
+            .keyed_tile(record.id, LISTED, bounds, shows_key)
             .with_look(record.look)
             .without_name();
         sheet.record(tile.along(line.into_iter().flat_map(Course::points)));
@@ -160,7 +164,7 @@ fn content(sheet: &Sheet, record: &ReadRecord, entry: Rect, has_rank: bool) -> (
         Ink::Soft
     };
     let left = tile.right() + 1.5 * PADDING;
-    // Without its verb, the rank would read as that of reading.
+    // A bare `2nd` would be taken for the order of reading, so the label is drawn in full or not at all.
     let rank = sheet.text(left, tile.centre().y, ink, format!("sent {}", ordinal(record.rank)));
     if has_rank && rank.width() <= entry.right() - left {
         labels.push(rank);

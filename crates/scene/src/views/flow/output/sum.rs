@@ -43,8 +43,8 @@ impl Sum {
         let subject_index = flow.traffic.routes.index_of(subject);
         // There is one part for each pair of a consumer and a key of this subject.
         let (total, part_count) = focus.reads().total_about(subject);
-        // The partial counts only serve to tell salted records from unsalted ones. A single part needs none, and the
-        // number of keys that the picture tells apart is limited to `Routes::PARTS`.
+        // The parts only serve to tell salted records from unsalted ones. They are not read if there is a single one,
+        // or if there are far more than the `Routes::PARTS` keys that the picture tells apart.
         let has_few_salts = (2..=2 * Routes::PARTS).contains(&part_count);
         let parts = if has_few_salts {
             Vec::from_iter(focus.reads().partial_counts(subject))
@@ -65,6 +65,7 @@ impl Sum {
             Some(PartialCount {
                 node,
                 count,
+                // This is worth a note only if the consumer has also counted salted records.
                 unsalted: if salted == 0 { 0 } else { count.saturating_sub(salted) },
             })
         };
@@ -138,6 +139,7 @@ impl Sum {
             let above = count.clone().at(count.at.x, card.y - 0.3 * sheet.font);
             return sheet.caption(CaptionStyle::Filled, [above, count]);
         }
+        // Only a beginner's picture has this note.
         if partial.unsalted == 0 || !sheet.style.is_simplified {
             return;
         }
@@ -178,6 +180,7 @@ impl Sum {
         // The baseline lies below the centre, so that the digits are centred.
         let total = total.size(scale * sheet.font).at(x, y + 0.36 * scale * sheet.font);
 
+        // The total equals the number sent, exceeds it because of duplicates, or has yet to reach it.
         let comparison = self.sent.map(|sent| match self.total.checked_sub(sent) {
             Some(0) => line(y + pitch, Ink::Ok, "✓ exact".to_owned()),
             Some(surplus) => line(

@@ -29,6 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons,
     }
 
     draw_unstored(sheet, flow, row);
+    // Stuck records pile up on the ribbon above the strip. A fault closes the ribbon.
     if row.stuck > 0 || row.write_symptom.is_some() {
         let severity = row.write_symptom.map(|symptom| symptom.severity);
         let height = row.bounds.ribbon_width();
@@ -49,6 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, ribbons: &Ribbons,
 
 /// Draws the named records that are sent and will not be stored soon, in a line at the end of the ribbon.
 fn draw_unstored(sheet: &mut Sheet, flow: &Flow, row: &Row) {
+    // `arrivals` are the records that the lookahead has seen stored. They are drawn on their way instead.
     let arrivals = sheet.run.arrivals().unwrap_or_default();
     let mut records = names::named(sheet, flow);
     records.retain(|record| record.partition == row.partition.index && record.offset.is_none());

@@ -38,9 +38,10 @@ pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f6
         (!highlighted.contains(&partition.index), rank(partition, &flow.symptoms))
     });
 
+    // Half a pixel is allowed for rounding.
     let all_fit = partitions.len() <= MAX_ROWS && partitions.len() as f64 * min_pitch(sheet) <= height + 0.5;
     if !all_fit {
-        // The overview takes about as much space as two rows.
+        // The other partitions share an overview, which takes about as much space as two rows.
         let rows = ((height / comfortable_pitch(sheet)) as usize).saturating_sub(2);
         partitions.truncate(rows.max(highlighted.len()).clamp(1, MAX_BESIDE_OVERVIEW));
     }
@@ -50,6 +51,7 @@ pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f6
         let stands_out = highlighted.contains(&index) || (has_symptom(partition) && symptoms_stand_out);
         ChosenRow {
             partition: index,
+            // A row that matters may be drawn larger. Beside an overview, each row was chosen because it matters.
             matters: !all_fit || (stands_out && position < MAX_LARGE),
             is_lagging: flow.symptoms.of_partition_in(index, SymptomArea::Reading).is_some(),
         }
@@ -76,14 +78,14 @@ fn highlighted_partitions(sheet: &Sheet, flow: &Flow) -> Vec<u16> {
         &sheet.highlighted_keys
     };
     let keys = keys.iter().map(|key| sheet.shown.palette.text(*key));
-    // If partitions were added, a key has an old partition too, which follows from the initial partition count.
-    let homes = typed
+    // Each key has its current partition and, if partitions were added, the one under the initial partition count.
+    let of_keys = typed
         .into_iter()
         .chain(keys)
         .flat_map(|key| [count, first_partitions(sheet)].map(|count| partition_of(sheet, flow, key, count)));
 
     let mut partitions = Vec::new();
-    for index in pointed.chain(named).chain(homes.flatten()) {
+    for index in pointed.chain(named).chain(of_keys.flatten()) {
         if !partitions.contains(&index) {
             partitions.push(index);
         }

@@ -26,7 +26,8 @@ const EMS_FOR_SYMPTOM: f64 = 0.8;
 const MAX_NAMED_LAGS: usize = 3;
 const LABEL_GAP: f64 = 12.0;
 
-/// Draws the marks of a row. Only the first row names its committed offset while that is up to date.
+/// Draws the marks on a partition's log: the lag, the committed offset, repeated and missed records, the symptom, and
+/// the cursors. `is_first` is for the top row, the only one that labels a committed offset that is up to date.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is_first: bool) {
     let symptom_ink = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
     let id = format!("lane-{}-marks", row.partition.index);
@@ -43,6 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
         shapes.extend(repeats(sheet, flow, row, cursor));
     }
 
+    // Below the strip, count the records that the group has missed: skipped ones, and those deleted by retention.
     if row.skipped > 0 {
         let ink = sheet.shown.ink_of(IntendedSymptom::Skipped);
         below(
@@ -99,12 +101,13 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     Some(Ink::Text.stroke(1.5).path(PathData::lines(&corners)))
 }
 
-/// Draws the committed offset, and frames the records between it and the cursor. A crash repeats or skips them.
+/// Draws the committed offset, and frames the records between it and the cursor. `is_first` is for the top row.
 fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<Shape> {
     let Some(committed) = row.committed.map(|offset| offset.min(row.strip.end_offset())) else {
         return Vec::new();
     };
-    // Without a position the partition has no owner, and the next one starts from the committed offset.
+    // Without a position the partition has no owner. The next one starts from the committed offset, and so repeats or
+    // skips the records between that and the cursor.
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
     // Unless the lesson's step is about commits, or records are at risk, the committed offset is only a small mark.
     let is_labelled = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
@@ -171,7 +174,8 @@ fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
     ink.stroke(2.5).rect(bounds, 3.0)
 }
 
-/// Names the symptom of a row. For a partition that falls behind, the rate in stands against the rate out.
+/// Labels a row with its symptom. If the partition gets more records than its consumer reads, writes both rates
+/// instead.
 fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
     // The pile of stuck records has a label of its own.
     if row.stuck > 0 && row.read_symptom.is_none() {
@@ -199,7 +203,7 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
 
     let ink = severity_ink(symptom.severity);
     let rate_in = row.partition.in_per_s;
-    // The measured rate is an average, which outlasts the partition's last reader by seconds.
+    // Without an owner nothing is read, although the measured average takes seconds to fall to 0.
     let rate_out = if row.partition.position.is_some() {
         row.partition.out_per_s
     } else {

@@ -27,7 +27,8 @@ use partitura_run::forecast::ClipLoad;
 /// The height of a strip whose cells have text, in multiples of the font size.
 const MIN_EMS_FOR_TEXT: f64 = 1.4;
 
-/// Lays out the strip of each partition that has a row. They share one pitch, so that a hot log is longer than the others.
+/// Lays out the strip of each partition that has a row. All use the same width per record (their pitch), so that a hot
+/// log is longer than the others.
 pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
     let cell_width = |(index, bounds): &(u16, RowBounds)| {
         let end = sheet.focus.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
@@ -87,9 +88,10 @@ pub(super) fn draw(
             });
         }
         arrivals::draw(sheet, flow, row, ribbons, redrives);
-        marks::draw(sheet, flow, row, lines, number == 0);
+        let is_first = number == 0;
+        marks::draw(sheet, flow, row, lines, is_first);
 
-        // The only log of a close-up is not introduced as a partition.
+        // A close-up of a single partition presents it as a plain log, so it has no name such as `P0`.
         if !flow.is_close_up || flow.view.partitions.len() > 1 {
             let y = row.bounds.strip.centre().y;
             let name = sheet.text(
@@ -128,7 +130,8 @@ fn is_unlisted_finished(state: &SharePartitionView, offset: u64) -> bool {
     unfinished.count() == (state.acquired + state.available) as usize
 }
 
-/// Returns the state of a stored record for the shown group. `has_handled` tells whether the group has got an offset.
+/// Returns how a stored record is drawn: as read, unread, uncommitted, or held by a member of a share group.
+/// `has_handled` tells whether the shown group has handled the record at an offset.
 fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
     let offset = record.offset;
     // A share group has a state for each record in flight, instead of a cursor.

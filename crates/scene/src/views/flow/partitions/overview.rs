@@ -17,7 +17,8 @@ const FILL: f64 = 0.7;
 const COLUMN_GAP: f64 = 6.0;
 const CELL_WIDTH: f64 = 2.0;
 
-/// Draws the overview, if the layout has one. The strips fill it column by column.
+/// Draws the overview: a thin strip for each partition without a row of its own, column by column. Each shows what was
+/// read and the backlog.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let Some(bounds) = layout.overview.map(|row| row.strip) else {
         return;
@@ -31,15 +32,16 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let column_width = (bounds.w + COLUMN_GAP) / columns as f64;
     let contents = Vec::from_iter(rest.iter().map(|partition| content(sheet, flow, partition)));
     // All strips share one width for each record, which shrinks if their contents do not fit.
+    let forecast = None;
     let scale = sheet.zoom(
         "overview",
         Pitch::of_cells(column_width - COLUMN_GAP, CELL_WIDTH),
         &contents,
-        None,
+        forecast,
     );
 
     // The strips share one path for each colour.
-    let mut ground = PathData::default();
+    let mut background = PathData::default();
     let mut read = PathData::default();
     let mut backlogs: ShortMap<Ink, PathData> = ShortMap::new();
     for (position, (partition, content)) in rest.iter().zip(contents).enumerate() {
@@ -57,7 +59,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         let end_x = strip.end();
         let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
 
-        ground.add_box(rect, 0.0);
+        background.add_box(rect, 0.0);
         read.add_box(between(x, cursor_x), 0.0);
         // A symptom must be visible even without a backlog.
         let backlog_end = if symptom_ink.is_some() {
@@ -80,7 +82,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let backlogs = backlogs.into_iter().map(|(ink, path)| ink.fill().path(path));
     sheet.layer(
         "lane-rest",
-        vec![Ink::Line.fill().path(ground), Ink::Soft.text(name.strong().end())],
+        vec![Ink::Line.fill().path(background), Ink::Soft.text(name.strong().end())],
     );
     sheet.layer("lane-rest-read", vec![Ink::Soft.fill().faded(READ_OPACITY).path(read)]);
     sheet.layer("lane-rest-backlogs", backlogs.collect());

@@ -58,6 +58,7 @@ impl<'f> Row<'f> {
         let start = log.map_or(0, Log::start);
         let end = log.map_or(0, Log::end);
 
+        // A share group's cursor is its start offset. It has none in a partition for which it has no state yet.
         let mut shares = flow.share_group.iter().flat_map(|group| &group.partitions);
         let shared = shares.find(|state| state.partition == index);
         let has_commits = sheet.style.details.has(Detail::Commits) && flow.share_group.is_none();
@@ -72,7 +73,7 @@ impl<'f> Row<'f> {
             .iter_mut()
             .flatten()
             .for_each(|cursor| *cursor = (*cursor).clamp(start, end.max(start)));
-        // Like the cursors, it cannot be among the records that retention has deleted.
+        // Like the cursors, the committed offset is drawn no lower than the log start.
         let committed = if has_commits { partition.committed } else { None };
         let committed = committed.map(|offset| offset.max(start));
 
@@ -86,9 +87,10 @@ impl<'f> Row<'f> {
         let named = names::named(sheet, flow)
             .into_iter()
             .filter(|record| record.partition == index);
-        // Unless they are asked for, the uncommitted records only matter once their consumer is gone.
-        let is_discussed = sheet.style.details.is_chosen(Detail::Commits);
-        let commit_in_view = if is_discussed || partition.position.is_none() {
+        // The strip reaches back to the lowest cursor. It includes the committed offset only if the lesson step asks
+        // for commits, or if the partition has no owner.
+        let asks_for_commits = sheet.style.details.is_chosen(Detail::Commits);
+        let commit_in_view = if asks_for_commits || partition.position.is_none() {
             committed
         } else {
             None
@@ -99,6 +101,7 @@ impl<'f> Row<'f> {
             per_s: stored_per_s(partition),
         };
 
+        // The symptoms fall into three kinds: of writing, of reading, and of the replicas.
         let (stuck, write_symptom) = stuck_writes(sheet, flow, index);
         let is_of_replicas =
             |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != write_symptom;
@@ -152,14 +155,15 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
         let has_consumers = group.view.consumers.iter().any(|consumer| *consumer.group == *name);
         let next = partition.position.or(partition.committed);
         if next.is_none() && has_consumers {
+            // A group that has neither read nor committed starts where its lag counts from.
             return Some(group.focus.lag_start(name, flow.topic.partition_at(index), None));
         }
         next
     });
     let mut cursors: Vec<Option<Offset>> = cursors.collect();
 
-    // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
-    // because its offsets may be reset.
+    // A crashed consumer's last position stays visible until the next consumer takes over, to show what it had not
+    // committed. Not so in an empty group, whose offsets may be reset, or with workers, which finish out of order.
     let has_crashed = flow.view.partitions[usize::from(index)].position.is_none() && flow.view.group.members > 0;
     if has_commits && has_crashed && sheet.focus.group().application.workers <= 1 {
         cursors[0] = flow.traffic.work.position(index).or(cursors[0]);
@@ -188,7 +192,8 @@ fn stuck_writes<'f>(sheet: &Sheet, flow: &'f Flow, index: u16) -> (u64, Option<&
     };
     let symptom = flow.symptoms.all_of_partition(index).find(blocks_writes);
 
-    // An open lesson question hides the symptoms, but not the stuck records.
+    // `flow.symptoms` is empty while a lesson question is open. The stuck records are still drawn, so count them from
+    // all symptoms.
     let all_symptoms = &sheet.shown.symptoms;
     let is_producer = |node: &NodeId| matches!(node, NodeId::Producer(_));
     let throttled = all_symptoms.of_kind(SymptomKind::Throttled);

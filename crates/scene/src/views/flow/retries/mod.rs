@@ -35,7 +35,8 @@ struct Origin {
     skips_retries: bool,
 }
 
-/// Draws the rows of the side `topics`, and the lines of failed records into them. Returns the routes of a redrive.
+/// Draws the rows of the retry topics and the DLQ (`topics`), and the lines on which failed records reach them. Returns
+/// the routes of a redrive.
 pub(super) fn draw(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -49,7 +50,7 @@ pub(super) fn draw(
     let redrives = Redrives::draw(sheet, flow, layout, rows, &side_rows);
 
     let mut active_cards = Vec::from_iter(cards.iter().filter(|card| card.is_of_shown_group()));
-    // In a rebalance all are idle, and the line must not flicker.
+    // Lines start only at consumers that work. In a rebalance all are idle, and all keep theirs, to avoid flicker.
     if !active_cards.iter().all(|card| card.is_idle()) {
         active_cards.retain(|card| !card.is_idle());
     }
@@ -57,21 +58,23 @@ pub(super) fn draw(
         let exit = |card: &&Card| vec![card.exit(), Point::new(layout.rail_x, card.exit().y)];
         Vec::from_iter(active_cards.iter().map(exit))
     };
-    // A single card has its exit at the bottom. Several join the rail on their right.
+    // A single card has its exit at the bottom. Several join the rail, a vertical line on their right.
     let exits = match active_cards[..] {
         [only] if cards.len() == 1 => vec![vec![Point::new(only.rect.centre().x, only.rect.bottom())]],
         _ => exits_to_rail(),
     };
-    // Without the retry topics, a line from the consumers would skip them, and would report a failure that is history.
-    let is_folded = side_rows.len() < sheet.focus.group().side_roles().len();
+    // If the retry topics are hidden, no line leads from the consumers to the DLQ. It would suggest that records fail
+    // straight into it.
+    let hides_retries = side_rows.len() < sheet.focus.group().side_roles().len();
     let mut origin = Origin {
-        exits: if is_folded { Vec::new() } else { exits },
+        exits: if hides_retries { Vec::new() } else { exits },
         line: None,
         skips_retries: false,
     };
 
     // The failures of each row go on to the row below it.
     for row in &side_rows {
+        // Poison pills are not retried, so they come straight from the consumers.
         if row.topic.role == ConsumerRole::DeadLetter && has_only_poison_pills(sheet, &side_rows) {
             origin = Origin {
                 exits: exits_to_rail(),
@@ -118,6 +121,7 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
         Point::new(slot.centre().x, slot.y),
     ];
 
+    // Until a record has come to the topic, the line is thin, grey and dashed.
     let is_used = row.topic.entered > 0;
     let ink = if !is_used {
         Ink::Edge
@@ -147,8 +151,9 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
     }
     if let Some(side) = row.topic.shown {
         let courses = Course::through(&entrance, TURN_RADIUS);
-        // Dots show the failed records. The `false` leaves out those of a redrive, which has a line of its own.
-        sheet.stream(row.topic.id(), &courses, 0.0, forwarded(side.log, false));
+        // Dots show the failed records. Those of a redrive have a line of their own.
+        let is_redrive = false;
+        sheet.stream(row.topic.id(), &courses, 0.0, forwarded(side.log, is_redrive));
     }
 
     let mut arrow = PathData::default();
@@ -196,6 +201,7 @@ fn follow(
     redrives: &Redrives,
 ) {
     for leg in sheet.legs().into_iter().filter(|leg| leg.role == row.topic.role) {
+        // Only legs that end in this log. `from` is the partition that the record was read from, if known.
         let Stop::Forwarded(from) = leg.stop else { continue };
         // A record leaves the reader of the row above, or else the consumer of its partition in the shown group,
         // which is group 0.
@@ -219,6 +225,7 @@ fn follow(
         }
         sheet.follow(leg, route, row.next_slot(), row.topic.instance(), flow.names_keys);
     }
+    // The legs from this log to its reader.
     if let Some((side, line)) = row.topic.shown.zip(row.line.as_ref()) {
         sheet.follow_to_consumer(side.id, &row.strip, line, flow.names_keys);
     }
@@ -240,6 +247,7 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
         symptom: is_alarming.then_some(Ink::Bad),
         shows_keys: flow.names_keys,
         look: &|record| RecordLook::read_if(!logs.waits(side.id, record.offset)),
+        // The newest dead letter keeps a cell of full size, so that it can be clicked.
         shows_last: topic.role == ConsumerRole::DeadLetter,
         ..LogPicture::new(&id, side.log, &row.strip)
     });

@@ -35,6 +35,7 @@ struct Destination<'a> {
 impl Redrives {
     /// Draws a line from the redrive's card to each strip that it writes to. Draws nothing before the first redrive.
     pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], side_rows: &[SideRow]) -> Self {
+        // A redrive reads the DLQ, which is the last row. That has a reader's `line` only once there is a redrive.
         let dlq = side_rows
             .last()
             .filter(|row| row.topic.role == ConsumerRole::DeadLetter);
@@ -42,6 +43,7 @@ impl Redrives {
             return Self::default();
         };
 
+        // A redrive writes to a retry topic, which has one row, or else to the partitions of the main topic.
         let role = sheet.focus.group().application.redrives_to();
         let mut destinations = Vec::new();
         if let Some(retry) = side_rows.iter().find(|row| row.topic.role == role) {
@@ -95,13 +97,11 @@ impl Redrives {
             let courses = Course::through(&corners, TURN_RADIUS);
             shapes.push(Ink::Ok.stroke(2.5).path(path_along(&courses)));
             // Draw the redriven records, but no other forwarded ones, as dots on the line.
-            sheet.stream(
-                "redrive",
-                &courses,
-                0.0,
-                log.into_iter().flat_map(|log| forwarded(log, true)),
-            );
+            let is_redrive = true;
+            let redriven = log.into_iter().flat_map(|log| forwarded(log, is_redrive));
+            sheet.stream("redrive", &courses, 0.0, redriven);
             sheet.add_arrowhead(&mut arrows, slot);
+            // A followed record travels from the DLQ to the redrive's card, and then along this line.
             redrives
                 .routes
                 .push((partition, ReaderLine::points(line).chain(corners).collect()));

@@ -28,7 +28,8 @@ pub(super) struct SideRow<'t> {
     pub(super) line: Option<ReaderLine>,
 }
 
-/// Lays out the strip, the card and the reader line of each side topic. One that does not exist yet is drawn as empty.
+/// Lays out the row of each retry topic and of the DLQ: its strip, its reader's card, and the line between them. A
+/// topic that does not exist yet has no `shown` partition, and is drawn as empty.
 pub(super) fn lay_out<'t>(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -59,7 +60,7 @@ pub(super) fn lay_out<'t>(
             h: height,
             ..layout.cards
         };
-        // Nothing reads the DLQ until there is a redrive.
+        // Nothing reads the DLQ until there is a redrive. `done` counts the records that were redriven.
         let has_reader = topic.role != ConsumerRole::DeadLetter || topic.done > 0 || is_redriving(sheet);
         let inlet = Point::new(card.x, y.min(card.bottom() - 0.3 * card.h));
         SideRow {
@@ -118,6 +119,7 @@ impl SideRow<'_> {
         let rise = (0.62 * sheet.font).min(self.bounds.all.h / 4.0);
         let mut shapes = vec![Shape::Text(name(sheet, topic, right, y - rise))];
 
+        // Only a retry topic has a delay, and a clock left of its note. The note is the first variant that fits.
         let (ink, texts) = self.notes();
         let clock_width = if topic.delay_us.is_some() {
             1.2 * sheet.font
@@ -135,7 +137,7 @@ impl SideRow<'_> {
 
         // Only a topic with a reader has a line and a card.
         if self.line.is_some() {
-            // A count for the whole topic would seem to contradict the strip beside it.
+            // Count only the partition that is drawn. The whole topic's count would seem to contradict the strip.
             let retries = &sheet.run.projections().retries;
             let succeeded = topic.shown.map_or(0, |side| retries.succeeded_in(side.id));
             let count = grouped(succeeded);
@@ -173,6 +175,7 @@ impl SideRow<'_> {
             .shown
             .filter(|side| topic.partitions > 1 && side.log.records() > 0);
         let in_partition = |text: &str| shown.map(|side| format!("{text} · P{}", side.id.index));
+        // A retry topic shows its delay. The DLQ has none, and shows its dead letters.
         let (ink, text) = match topic.delay_us {
             Some(delay_us) => (Ink::Soft, time_exact(delay_us)),
             None if topic.waiting == 0 => (Ink::Soft, "DLQ".to_owned()),

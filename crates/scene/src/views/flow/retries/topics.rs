@@ -49,6 +49,7 @@ impl SideTopic<'_> {
     /// Returns the topic's tooltip: what it holds, and what has come of its records.
     pub(in crate::views::flow) fn description(&self) -> String {
         let name = &self.name;
+        // A retry topic has a delay, and the DLQ has none. `done` counts successful retries, or redriven records.
         match self.delay_us {
             Some(delay_us) => {
                 let waiting = counted(self.waiting, "record");
@@ -105,8 +106,8 @@ pub(in crate::views::flow) fn side_topics<'r>(sheet: &Sheet<'r>, flow: &Flow) ->
     roles.into_iter().filter(is_needed).map(topic).collect()
 }
 
-/// Chooses the partition that has a named record. Otherwise the choice must not change with each record: in a busy
-/// topic it is always the same, and in a quiet one it is where records wait.
+/// Chooses the one partition of a retry topic or the DLQ that is drawn, preferably one with a named record. In a quiet
+/// topic, the next best is one where records wait. A busy topic ignores that, or the choice would keep changing.
 fn choose_partition<'r>(sheet: &Sheet, flow: &Flow, logs: &[SideLog<'r>]) -> Option<SideLog<'r>> {
     let is_busy = logs.iter().all(|side| side.log.end() >= BUSY);
     let first_named_partition = flow.traffic.named.all().first().map(|record| record.partition);

@@ -13,7 +13,8 @@ use partitura_format::grouped;
 const FULL_S: f64 = 20.0;
 const GAP: f64 = 6.0;
 
-/// Draws the pile beside the producers' card, in place of the topic's heading. With keys, only its count is drawn.
+/// Draws the records that wait for `send()` as a pile beside the producers' card, in place of the topic's heading. A
+/// picture with keys has no such card, and shows only the count.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let backlog = flow.send_backlog();
     if backlog == 0 {

@@ -42,7 +42,8 @@ pub(super) struct Band {
     pub(super) moved_from: Option<u16>,
 }
 
-/// Returns the sources from top to bottom. Without keys, the producers are the only one.
+/// Returns the sources of the ribbons from top to bottom: one for each subject that gets a row, and one for the rest.
+/// Without keys, the producers are the only one. A source has a band for each key and row that its records go to.
 pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source> {
     let mut routes: Vec<Route> = flow.traffic.routes.all(sheet.now).collect();
     add_coming_routes(sheet, flow, &mut routes);
@@ -95,7 +96,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
     };
     let bands = |subject: Option<KeyId>| {
         let mut bands = Vec::from_iter(rates.iter().filter(|((other, ..), _)| *other == subject).map(band));
-        // By length first, so that salt 10 comes after salt 9.
+        // Sort by the text of the key, and by its length first, so that salt 10 comes after salt 9.
         sort_by_key(&mut bands, |band| {
             let hashed = subject.and_then(|subject| band.key.hashed(subject));
             hashed
@@ -128,7 +129,8 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
     }
 }
 
-/// Adds a route for each key whose first record to a partition has set off, and is not counted yet.
+/// Adds a route with a rate of 0 for each record that is on its way to a partition to which its subject has no route
+/// yet. The record needs a ribbon to travel on before it is counted.
 fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
     for arrival in sheet.run.arrivals().unwrap_or_default() {
         let (subject, _) = arrival.record;
@@ -165,7 +167,8 @@ pub(super) fn producer_labels(sheet: &Sheet, flow: &Flow) -> Vec<String> {
     producers.iter().map(|producer| label(producer.node.number())).collect()
 }
 
-/// Splits the only key into its two producers. `None` unless their partitioners differ, and both hash the key.
+/// Returns a source for each of the two producers that write the topic's only `key`. `None` unless their partitioners
+/// differ, and both hash the key. `row_of` returns the row of a partition.
 fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) -> usize) -> Option<Vec<Source>> {
     // Each producer is drawn with half of the rate.
     let per_s = key.bands.iter().map(|band| band.per_s).sum::<f64>() / 2.0;
@@ -190,6 +193,7 @@ fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) 
             },
         })
     };
+    // `producer_labels` is empty unless there are exactly two producers with different partitioners.
     let both = producer_labels(sheet, flow).into_iter().zip(partitioners(sheet, flow));
     both.map(source)
         .collect::<Option<Vec<_>>>()
@@ -229,7 +233,7 @@ fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (V
     let max_rows = fitting_rows.saturating_sub(typed_rows).clamp(1, MAX_KEYS);
     let total = subjects.len() + untracked;
     if total > max_rows {
-        // The workload lists its most frequent subjects first.
+        // Keep the highlighted subjects, and then the most frequent, which the workload lists first.
         let mut kept = subjects.clone();
         sort_by_key(&mut kept, |subject| !highlighted.contains(subject));
         // The last row stands for those that are left out.

@@ -70,12 +70,13 @@ pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
     widths.fold(0.0, f64::max) + BAR_GAP + BAR_WIDTH + 1.0
 }
 
-/// Spreads the sources over the height of the rows.
+/// Places the `sources` (the keys on the left) one below the other, each with enough height for its ribbons.
 pub(super) fn lay_out(sheet: &mut Sheet, layout: &Layout, sources: &[Source], ribbons: &Ribbons) -> KeyRows {
     let typed = sheet.request.choices.key.as_deref().filter(|key| !key.is_empty());
     let name_of = |source: &Source| source.subject.map(|key| sheet.shown.palette.text(key));
     // A key that the user has typed gets an extra row at the top, unless a source has that key.
     let has_typed_row = typed.is_some_and(|key| sources.iter().all(|source| name_of(source) != Some(key)));
+    // The ribbons of a salted key are labelled with their salts, unless the key is dimmed.
     let stands_out = |source: &Source| source.subject.is_some_and(|key| !sheet.is_dimmed(key));
     let labelled = (0..sources.len()).filter(|index| is_salted(&sources[*index]) && stands_out(&sources[*index]));
     let mut rows = KeyRows {
@@ -117,6 +118,7 @@ fn spread(min_heights: &[f64], bounds: Rect) -> Vec<f64> {
         pitch = (bounds.h - taller.sum::<f64>()) / other_count.max(1) as f64;
     }
 
+    // If even the minimum heights do not fit, all rows shrink in proportion.
     let heights = min_heights.iter().map(|height| height.max(pitch));
     let scale = bounds.h / heights.clone().sum::<f64>();
     let centres = heights.scan(bounds.y, |y, height| {
@@ -126,7 +128,8 @@ fn spread(min_heights: &[f64], bounds: Rect) -> Vec<f64> {
     centres.collect()
 }
 
-/// Draws the name and the bar of each source, the labels on its ribbons, and the hash.
+/// Draws the column of keys: the name of each source, the bar at which its ribbons begin, and their labels. Then draws
+/// the gate that stands for the hash.
 pub(super) fn draw(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -166,7 +169,8 @@ pub(super) fn draw(
             name = name.fit_among(bar.x - BAR_GAP - column.x, &names);
         }
         if source.is_producer {
-            // The producer's name serves as the lesson step's label, so the step needs no mark of its own here.
+            // This source is one of two producers of the same key. Its name is the lesson step's label for it, so it
+            // goes in front with the step's labels, and the step draws no other.
             sheet.keep_clear(name.bounds());
             sheet.drawing.labels.push(Shape::Text(name));
             sheet.needs_no_mark(Target::Producers);
@@ -186,6 +190,7 @@ pub(super) fn draw(
 }
 
 /// Writes a salted or compound key on its ribbon, before the hash. A key that has moved to another partition says so.
+/// `has_space` says that the ribbons of the source are far enough apart for a label each.
 fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ribbon, has_space: bool) {
     let band = &source.bands[ribbon.band];
     let texts = match (band.key, band.moved_from.zip(ribbon.partition), sheet.focus.key_rule()) {
@@ -200,7 +205,7 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
                 .map(str::to_owned)
                 .to_vec()
         }
-        // There are too many compound keys for a ribbon each.
+        // There are too many compound keys for a ribbon each. The source's first ribbon names their second part.
         (RouteKey::Many, _, KeyRule::Compound { part, .. }) if ribbon.band == 0 && source.subject.is_some() => {
             vec![format!("+ {part}")]
         }
@@ -229,6 +234,7 @@ fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: 
         format!(": to {}", listed(partitions.iter().map(|index| format!("P{index}"))))
     };
 
+    // A source is one of two producers of the same key, a key, or all keys without a row of their own.
     let (id, target, name) = match source.subject {
         Some(_) if source.is_producer => (format!("sender-{}", source.name), Target::Producers, &*source.name),
         Some(key) => (format!("key-{}", source.name), Target::Key(key), &*source.name),
@@ -323,7 +329,7 @@ pub(super) fn draw_typed(
         shapes.push(Ink::Focus.stroke(2.5).path(path_along(&courses)));
         shapes.push(Ink::Focus.fill().circle(courses[0].at(0.0), 4.5));
 
-        // The key is not a record, so its tile is empty, and stays in the free slot.
+        // The key is not a record, so its tile is empty, and stays in the free slot. The hash only gives it an id.
         let id = TileId {
             subject: murmur2(key.as_bytes()).cast_unsigned(),
             sequence: index.into(),

@@ -86,7 +86,8 @@ pub(in crate::views::flow) struct Ribbons {
 }
 
 impl Ribbons {
-    /// Gives each band its width, and its place above its strip.
+    /// Creates a ribbon for each band, that is, for the traffic from one source to one row. Sets its width, which shows
+    /// its rate, and its place above its strip. Its course is added later.
     pub(super) fn new(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row], sources: &[Source]) -> Self {
         let of_row = |row: &Row| RowEnd {
             partition: Some(row.partition.index),
@@ -106,7 +107,8 @@ impl Ribbons {
 
         let bands = || sources.iter().flat_map(|source| &source.bands);
         let measured: f64 = bands().map(|band| band.per_s).sum();
-        // The scale follows the scenario's highest rate, so that it stays stable during playback.
+        // The scale follows the scenario's highest rate, so that it stays stable during playback. It changes only if
+        // the measured rate is far above that.
         let usual = usual_rate(sheet.focus);
         let usual = if usual > 0.0 { usual } else { RATE_OF_SINGLE_RECORDS };
         let full_rate = if measured > RESCALE_FACTOR * usual {
@@ -129,6 +131,7 @@ impl Ribbons {
         let (full_width, thinnest) = if flow.has_keys {
             (widest / full_share, THINNEST)
         } else {
+            // An idle ribbon stays visible, but all idle ones together take at most 70 % of the trunk.
             let trunk = layout.keys.w;
             (trunk, (MIN_TRUNK_SHARE * trunk).min(0.7 * trunk / ends.len() as f64))
         };
@@ -159,7 +162,8 @@ impl Ribbons {
             }
         }
 
-        // The ribbons of a row lie side by side, in the order of their sources, and turn down around one centre.
+        // The ribbons of a row lie side by side, in the order of their sources, and shrink if together they are too
+        // wide. `aside` keeps them side by side after they turn down into the slot.
         for (index, end) in ends.iter().enumerate() {
             let wanted_width: f64 = all
                 .iter()
@@ -192,16 +196,18 @@ impl Ribbons {
         }
     }
 
-    /// Leads the ribbons from their keys straight through the hash, which scatters them.
+    /// Sets the course of each ribbon: from its key, straight through the gate of the hash, and on to its row.
     pub(super) fn pass_the_hash(&mut self, sheet: &mut Sheet, layout: &Layout, sources: &[Source], keys: &KeyRows) {
         // A ribbon starts at its key, has moved apart from the key's other ribbons at `split_x`, crosses the hash
         // (`layout.gate`), curves to its place above its strip, and turns down into the slot.
         let start_x = layout.keys.right();
         let split_x = start_x + SPLIT_SHARE * (layout.gate.x - start_x);
+        // After the key rule changes, as when a salt is added, the ribbons move apart gradually, from 0 to 1.
         let changed_us = sheet.run.projections().traffic.routes.rule_changed_us;
         let split_progress = sheet.progress("split", changed_us, SPLIT_MS);
         for of_source in self.all.chunk_by_mut(|a, b| a.source == b.source) {
-            // A key's ribbons leave it as one, and salted ones have moved apart before the hash.
+            // A key's ribbons touch at their start, where they are stacked from `top`. At the hash, salted ones are
+            // `pitch` apart, and stacked from `split_top`.
             let index = of_source[0].source;
             let pitch = keys.salt_pitch(index, &sources[index]);
             let mut top = keys.ys[index] - of_source.iter().map(|ribbon| ribbon.width).sum::<f64>() / 2.0;
@@ -253,8 +259,8 @@ impl Ribbons {
 
             let shape = |ribbon: &Ribbon| {
                 let band = &source.bands[ribbon.band];
-                // A band is the traffic from one source to one row. An idle one has no key, and no producer is sending
-                // to its row now.
+                // A band is the traffic from one source to one row. A key's band without traffic is dashed. An idle one
+                // has records without a key, and the sticky partitioner is on another row now.
                 let paint = if band.per_s == 0.0 && flow.has_keys {
                     ink.stroke(1.2).dashed().faded(0.7)
                 } else if band.is_idle {
@@ -310,7 +316,7 @@ impl Ribbons {
 
     /// Draws a sample of the records that were sent as dots, for a run that is not played ahead.
     fn draw_sent(&self, sheet: &mut Sheet, flow: &Flow) {
-        // A single dot would suggest that its record is not stored yet.
+        // In a clip that shows each record by itself, a dot would suggest that its record is not stored yet.
         if sheet.follows_each_record && sheet.style.clip_start_us.is_some() {
             return;
         }
@@ -320,7 +326,8 @@ impl Ribbons {
         let level = (2.0 * records_in_flight / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
         let mut passed = vec![Vec::new(); self.all.len()];
         for sample in flow.traffic.sent.newest(level) {
-            if let Some(index) = self.find(sample.id.0, sample.key, sample.partition) {
+            let (subject, _) = sample.id;
+            if let Some(index) = self.find(subject, sample.key, sample.partition) {
                 passed[index].push((sample.at_us, sample.id));
             }
         }

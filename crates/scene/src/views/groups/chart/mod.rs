@@ -37,9 +37,12 @@ const NARROW: f64 = 560.0;
 const EDGE: f64 = 18.0;
 /// Height of the texts below the lanes.
 const FOOT: f64 = 20.0;
+/// The minimum width of the time axis, and the height of the plot while it has no lanes.
+const MIN_PLOT_SIZE: f64 = 40.0;
 
 impl Chart {
-    /// Lays out the history in a chart that is `width` pixels wide.
+    /// Lays out a group's history in a chart that is `width` pixels wide. The time axis runs from `x0` to `x1`, right
+    /// of the lanes' names.
     pub(crate) fn new(history: &ChartHistory, lane_kind: ChartLanes, width: f64) -> Self {
         let names_width = if width < NARROW { NARROW_NAMES } else { WIDE_NAMES };
         let (from_us, until_us) = history.window.at(history.now_us);
@@ -48,7 +51,7 @@ impl Chart {
             until_us,
             now_us: history.now_us,
             x0: names_width,
-            x1: (width - EDGE).max(names_width + 40.0),
+            x1: (width - EDGE).max(names_width + MIN_PLOT_SIZE),
         };
         // The rows of the rebalance labels are above the lanes.
         let top = f64::from(ROWS) * ROW + 6.0;
@@ -56,7 +59,7 @@ impl Chart {
             ChartLanes::Members => of_members(history, &axis, top),
             ChartLanes::Partitions => of_partitions(history, &axis, top),
         };
-        let bottom = lanes.last().map_or(top + 40.0, |lane| lane.y + lane.h + 6.0);
+        let bottom = lanes.last().map_or(top + MIN_PLOT_SIZE, |lane| lane.y + lane.h + 6.0);
         Self {
             width,
             height: bottom + FOOT,
@@ -101,7 +104,8 @@ impl Axis {
         (until >= self.from_us && from <= self.until_us).then(|| (self.x(from), self.x(until)))
     }
 
-    /// Returns the x and the label of each tick.
+    /// Returns the x and the label of each tick. The ticks are at multiples of a step that keeps them `APART` pixels
+    /// apart: the smallest such round step, or any number of seconds if the axis is too long for those.
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         const STEPS_S: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
         let span_us = (self.until_us - self.from_us).max(1);
@@ -214,7 +218,8 @@ pub(crate) fn bands(history: &ChartHistory, axis: &Axis) -> Vec<RebalanceBand> {
 }
 
 /// Lays out a band's label in the lowest row with space beside the existing labels. Returns `None` if it fits nowhere.
-/// `left_edges` has the x of the leftmost label in each row.
+/// `left_edges` has the x of the leftmost label in each row, the lowest row first. A vertical line leads from each
+/// label down to its band.
 fn label(
     band: &RebalanceBand,
     explained: &ExplainedRebalance,
@@ -228,7 +233,7 @@ fn label(
     let why = explained.why.as_str();
     let brief_width = width_of(&short).max(width_of(why));
 
-    // The variants go from the most text to the least.
+    // Each variant is two lines of text and their width. They go from the most text to the least.
     for (first, second, w) in [
         (&long, why, full_width),
         (&short, why, brief_width),
@@ -264,7 +269,8 @@ fn label(
 /// Returns the first line of a rebalance's label, in a short form and with all metrics.
 fn first_line(band: &RebalanceBand, explained: &ExplainedRebalance, history: &ChartHistory) -> (String, String) {
     let rebalance = &explained.rebalance;
-    // The classic protocol knows the new generation only when all members have joined.
+    // The classic protocol knows the new generation only when all members have joined. The modern one (KIP-848) has
+    // an epoch instead. `until_us` is `None` while the rebalance is in progress.
     let short = match rebalance.until_us {
         None if !history.is_modern => "rebalance".to_owned(),
         _ => format!(

@@ -16,7 +16,8 @@ use partitura_lesson::IntendedSymptom;
 const MIN_PITCH: f64 = 64.0;
 const MAX_PITCH: f64 = 190.0;
 
-/// Draws a card for each writer in the column `bounds`, with its wires to the `logs`.
+/// Draws a card for each writer in the column `bounds`, with an arrow to each of the `logs` that it writes to. A writer
+/// is a transactional producer, or an application that writes its results to a topic.
 pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog], bounds: Rect) {
     let count = writers.len() as f64;
     let names = Vec::from_iter(writers.iter().map(|writer| writer.name.as_str()));
@@ -36,6 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
 
     for (writer, index) in writers.iter().zip(0..) {
         let centre = Point::new(bounds.centre().x, top + pitch * (f64::from(index) + 0.5));
+        // A card leaves a gap to the next one, and is at most about square.
         let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
         // Of the replicas of a partition, only the one that consumers read gets a wire.
         for log in logs.iter().filter(|log| log.replica.is_read) {
@@ -65,25 +67,27 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[LogWriter], logs: &[PlacedLog],
     }
 }
 
-/// Draws an arrow from the point `from` on a writer's card to the free slot of `log`, if the writer writes there.
+/// Draws an arrow from the point `from` on a writer's card to the free slot of `log`, if the writer writes there. The
+/// arrow is emphasised while the partition is in the writer's transaction.
 fn draw_wire(sheet: &mut Sheet, writer: &LogWriter, from: Point, log: &PlacedLog) {
     let (partition, _) = log.replica.id;
-    let is_open = writer
+    let is_in_transaction = writer
         .transaction
         .as_ref()
         .is_some_and(|transaction| transaction.partitions.contains(&partition));
-    if !is_open && !writer.topics.contains(&log.topic.name) {
+    if !is_in_transaction && !writer.topics.contains(&log.topic.name) {
         return;
     }
 
     let slot = log.next_slot();
     // The wire runs to a point just above the end of the lane, and from there turns down into the centre of the slot.
     let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
-    let onward = turn_into(above, slot, 0.0);
+    let shift_from_centre = 0.0;
+    let onward = turn_into(above, slot, shift_from_centre);
     let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
     let tip = Point::new(slot.centre().x, slot.y);
     wire.add_arrow(Point::new(tip.x, above.y), tip, 5.0);
-    let pen = if is_open {
+    let pen = if is_in_transaction {
         Ink::Warn.stroke(3.0)
     } else {
         Ink::Edge.stroke(1.2)
@@ -103,6 +107,7 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(IntendedSymptom::Aborted), "aborted"),
         Some(TransactionState::Empty) | None => (Ink::Soft, ""),
     };
+    // The border is coloured while a transaction is unfinished.
     let mut shapes = symbols::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
     let line = |lines_from_bottom: f64, text: &str| {
         text_at(
@@ -141,18 +146,20 @@ fn card(sheet: &Sheet, writer: &LogWriter, label: &str, rect: Rect) -> Vec<Shape
         }
     }
 
-    // The name shrinks to fit the card, down to `min_font`, because the transactional ids of real clients are long.
-    let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
     let mut name = line(1.0, label);
-    // A lesson does not name the id that a dead process has left behind, and a part of it would say nothing.
+    // A lesson does not name the id that a dead process has left behind. If it does not fit, a part of it would say
+    // nothing, so it is replaced.
     if sheet.style.is_simplified && writer.process.is_none() {
         name = name.strong().or(line(1.0, "old id"), rect.w);
     }
-    let name = name
-        .clone()
-        .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(min_font, font));
+    // The name shrinks to fit the card, down to `min_font`, because the transactional ids of real clients are long.
+    let min_font = if sheet.style.is_simplified { sheet.min_font } else { 9.0 };
+    let fitting_font = font * (rect.w - 3.0) / name.clone().strong().width();
+    let name = name.size(fitting_font.clamp(min_font, font));
     shapes.push(Ink::Text.text(name.strong().fit(rect.w)));
 
+    // The bottom line has the first that applies: why the process does not run, its buffered records, or the state of
+    // its transaction.
     let notice = match writer.process {
         Some((_, status)) if !status.runs() => status.notice(),
         _ => None,

@@ -15,6 +15,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let (partition, broker) = log.replica.id;
     let font = sheet.font;
+    // The name begins right of the producers' card, if the header has one.
     let (x, y) = match log.producer_card(sheet) {
         Some(card) => (card.rect.right() + 0.6 * font, card.rect.centre().y),
         None => (log.head.x, log.head.y + log.line / 2.0),
@@ -30,6 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     shapes.extend(policy);
 
+    // In a lesson step's close-up, the header leaves out the crown, the symptom and the broker.
     let is_close_up = sheet
         .style
         .details
@@ -123,7 +125,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
         fits.then_some(label)
     });
-    // In the line, the two most urgent texts come last.
+    // The notes are ordered by urgency, but are drawn with the first two at the end of the line.
     fitting.rotate_left(2);
     for mut label in fitting.into_iter().flatten() {
         label.at.x = left;
@@ -145,6 +147,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     sheet.layer(format!("head-{}", log.id), shapes);
 
+    // The description has all facts, including those that did not fit.
     let facts = [&replica.role, &replica.metrics, &replica.size, &replica.last_batch]
         .into_iter()
         .filter(|fact| !fact.is_empty());

@@ -119,11 +119,13 @@ struct Scale {
 /// Lays out the logs in `bounds`, with the highest records that fit. If space is short, the text gets smaller and the
 /// optional rows are dropped. The sheet grows if that is not enough.
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
+    // Outside a lesson step, nothing restricts the details.
     let is_unrestricted = sheet.style.details.is_unrestricted();
     let height = |scale| {
         let (_, bottom) = stack(scene, bounds, scale, is_unrestricted);
         bottom - bounds.y
     };
+    // The smallest records, with all optional rows. `line` and `tile` are the heights of a text and of a record.
     let scale_for = |font: f64| Scale {
         line: (1.3 * font).round(),
         tile: MIN_TILE,
@@ -161,7 +163,8 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) 
         scale.line = (1.2 * sheet.font).round();
     }
 
-    // A record that is much higher than wide looks like a bar.
+    // Grow the records as far as the logs fit. A record that is much higher than wide would look like a bar, so the
+    // width of a column limits its height.
     let slots = scene.topics.iter().map(slots).min().unwrap_or(COLUMNS);
     let highest = (3.4 * bounds.w / slots as f64).min(0.3 * bounds.w).min(MAX_TILE);
     let grown = |tile: f64| Scale {
@@ -230,12 +233,15 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_unrestricted: bool) ->
     };
     let pad = (0.08 * tile).clamp(2.0, 6.0);
     for topic in &scene.topics {
+        // A lesson leaves out the cleanup policy of a topic that has Kafka's defaults.
         let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_unrestricted || !topic.is_usual);
         // The slot for the next record needs space even if the lane is full.
         let next_slot_width = bounds.w / (slots(topic) + 1) as f64;
         for (index, replica) in topic.replicas.iter().enumerate() {
+            // The rows of a log, from top to bottom. A row that is not needed has no height.
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let policy = (has_policy && index == 0).then(|| row(line));
+            // The producers' ribbon leads to the replica that consumers read. `has_feet` is off if space is short.
             let has_ribbon = topic.has_producers && replica.is_read && scale.has_feet;
             let head = row(if has_ribbon {
                 CARD_LINES * line
@@ -265,10 +271,12 @@ fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_unrestricted: bool) ->
                 4.0 + 0.5 * pad
             });
 
+            // The lane has a line for the segments' labels, and below it the records.
             let above_tiles = pad + if scale.has_segments { line } else { 0.0 };
             let lane = row(above_tiles + tile + pad);
             let tiles = Rect::new(lane.x + pad, lane.y + above_tiles, lane.w - pad - next_slot_width, tile);
             let pitch = tiles.w / slots(topic) as f64;
+            // A column is one pitch wide, or a fraction of that if `widths` shows the sizes of the records.
             let right_edges = (0..replica.strip.columns.len()).scan(tiles.x, |x, column| {
                 *x += pitch * replica.widths.get(column).unwrap_or(&1.0);
                 Some(*x)

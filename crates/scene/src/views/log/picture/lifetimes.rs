@@ -7,7 +7,8 @@ use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_engine::setup::Setting;
 use partitura_format::{percent_rounded, seconds_down};
 
-/// Draws the bars of a log's records. A timestamp in the future or too far in the past gets a red arrow instead.
+/// Draws a bar above each record for the share of `retention.ms` that it has left. A timestamp in the future or too far
+/// in the past gets a red arrow instead.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.replica.lifetimes.is_empty() {
         return;
@@ -33,6 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let slot = log.span(index..index + 1, log.lifetime_bars);
         let x = slot.centre().x;
         let half_width = (0.2 * slot.w).min(14.0);
+        // `top` is the upper end of the bar or arrow, and `verdict` completes the tooltip.
         let (ink, top, verdict) = match lifetime.beyond {
             Some(Beyond::Future) => (Ink::Bad, log.lifetime_bars.y + log.line, "is in the future".to_owned()),
             Some(Beyond::Past) => (
@@ -109,6 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.hotspot(format!("life-{}-{index}", log.id), bar, description, Click::NOTHING);
     }
 
+    // Name the dashed line, unless a label is in the way.
     let name = text_at(
         log.lifetime_bars.right(),
         full_y - log.line / 2.0,

@@ -20,7 +20,8 @@ use super::writers::writers;
 use crate::drawing::Sheet;
 use partitura_draw::Rect;
 
-/// Builds the scene of the view *Log*, without what the step hides, and draws each log and the writers.
+/// Builds the scene of the view *Log*, without what the lesson's step hides. Draws each log, and the transactional
+/// producers and applications that write to them.
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let shown = sheet.shown;
     let run = sheet.run;
@@ -44,6 +45,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("The topic does not exist.");
     }
 
+    // The cards of the writers, if there are any, take a column right of the logs.
     let writers = writers(sheet.focus);
     let (width, height) = sheet.size;
     let margin = (0.02 * width).clamp(6.0, 20.0);

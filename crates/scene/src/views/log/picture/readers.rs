@@ -18,7 +18,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             h: row.h - card_height,
             ..*row
         };
-        // The card hangs below the cursor, as far as the row allows. Its width is that of the name and the symbol.
+        // The cursor is at the column border up to which the group has read. The card hangs below it, as far as the row
+        // allows, and is as wide as the name and the symbol.
         let cursor_x = log.border(reader.reach);
         let name = text_at(0.0, 0.0, sheet.font, &reader.group).strong().fit(0.5 * row.w);
         let width = name.width() + 1.7 * card_height;
@@ -33,7 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         // The line of a later group passes behind the card of an earlier one.
         sheet.back.push(paint.path(line));
         let mut shapes = vec![symbols::cursor(cursor_x, log.lane, Ink::Text)];
-        // The small tiles of processed records tell something only if the group may not process all that it passes.
+        // The processed records get small tiles only if they can differ from the records before the cursor: with
+        // transactions, skipped records, or `counts` of missed or repeated ones.
         if log.topic.has_transactions || !reader.skipped.is_empty() || !reader.counts.is_empty() {
             shapes.extend(processed_records(sheet, log, reader, records_row));
         }
@@ -67,7 +69,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 
         let is_shown = log.topic.is_shown && reader.group == sheet.focus.group().name();
         // A group has a card at each partition. A step that highlights the group marks the one at partition 0.
-        if is_shown && log.replica.id.0.index == 0 {
+        let (partition, _) = log.replica.id;
+        if is_shown && partition.index == 0 {
             sheet.target(Target::Group, card_bounds);
         }
         if let Some(number) = reader.owner {
@@ -96,6 +99,7 @@ fn processed_records(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress,
         .any(|count| count.fault == Some(IntendedSymptom::Skipped));
     let mut tiles = Vec::new();
     let mut shapes = Vec::new();
+    // `reach` is the number of columns that the group has passed, and `got` lists those that it has processed.
     for (index, column) in log.replica.strip.columns.iter().enumerate().take(reader.reach) {
         let side = (0.72 * row.h).min(log.tile(index).w);
         let rect = around(
@@ -120,6 +124,7 @@ fn processed_records(sheet: &Sheet, log: &PlacedLog, reader: &GroupReadProgress,
 }
 
 /// Returns the group's labels that fit into `row`, on the wider side of its `card`, and the text of all as a sentence.
+/// They are its counts of missed or repeated records, its isolation level, and its status.
 fn fitting_labels(reader: &GroupReadProgress, row: Rect, card: Rect, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let count = |count: &ReaderCount| label(&count.label, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong();

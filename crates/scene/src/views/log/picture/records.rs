@@ -9,7 +9,8 @@ use crate::views::log::strip::{ColumnContent, StripColumn};
 use partitura_draw::{Course, Ink, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_format::grouped;
 
-/// The tile of a column that has a record.
+/// Returns the tile for the record in the column at `index`, or `None` if the column has no record. It looks read once
+/// every group has processed it.
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> Option<Tile> {
     let replica = log.replica;
     let column = &log.replica.strip.columns[index];
@@ -18,7 +19,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     };
     let outcome = replica.outcomes[index];
     // The column at which the high watermark stands, if it holds records back.
-    let [_, high_watermark] = replica.lines;
+    let [_last_stable, high_watermark] = replica.lines;
     let is_uncommitted = matches!(outcome, Some(BracketOutcome::Open | BracketOutcome::Decided))
         || high_watermark.is_some_and(|border| index >= border);
     let look = if *is_tombstone {
@@ -33,8 +34,8 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
         RecordLook::Plain
     };
 
-    // A record can be in several topics and replicas, and twice in one log. So the instance of its tile has 3 bits
-    // of the topic, 5 of the broker, and 8 of the offset.
+    // A record can be in several topics and replicas, and twice in one log. The instance tells its tiles apart:
+    // it has 3 bits of the topic, 5 of the broker, and 8 of the offset.
     let (partition, broker) = replica.id;
     let log_number = (partition.topic.0 % 8) << 5 | u16::from(broker.0 % 32);
     let instance = log_number << 8 | (column.offsets.start % 256) as u16;
@@ -48,12 +49,15 @@ pub(super) fn texts(sheet: &Sheet, column: &StripColumn) -> Option<[String; 4]> 
     let ColumnContent::Record { id, key, value, .. } = &column.content else {
         return None;
     };
+    let (subject, _) = id;
+    // A key whose tiles show no initials shows no name either.
     let name = if key.letters.is_empty() {
         ""
     } else {
-        sheet.shown.palette.text(id.0)
+        sheet.shown.palette.text(*subject)
     };
     Some(match value.as_deref() {
+        // If there is only one thing to say, all four texts are the same.
         Some(value) if name.is_empty() || value == name => [value; 4].map(str::to_owned),
         Some(value) => [
             format!("{name}: {value}"),
@@ -89,9 +93,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .any(|column| column.content == ColumnContent::More);
     // All tiles use the same one of their `texts`: the fullest that fits on each.
     let text_kind = fitting_text(sheet, log);
+    // A new record flies along this route, up to its own column.
     let mut route = Vec::from_iter(log.ribbon_courses(sheet).into_iter().flat_map(Course::points));
     route.push(log.next_slot().centre());
 
+    // Columns without offsets are only padding.
     for (index, column) in replica
         .strip
         .columns
@@ -208,7 +214,8 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
     // A step can highlight offsets only in the replica that consumers read.
     if log.topic.is_shown && replica.is_read {
         let pointed = sheet.shown.pointed.clone();
-        let partition_index = replica.id.0.index;
+        let (partition, _) = replica.id;
+        let partition_index = partition.index;
         let is_here = |target: &Target| match target {
             Target::Offset(partition, offset) => *partition == partition_index && column.offsets.contains(offset),
             _ => false,

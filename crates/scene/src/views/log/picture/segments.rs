@@ -13,7 +13,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     // A replica that is down is a dashed red box. The lane of the remote store is closed, and that of a replica is open
     // at its end.
     let shapes = match replica.store {
-        _ if replica.is_down => symbols::card(log.lane, true, None),
+        _ if replica.is_down => symbols::card(log.lane, replica.is_down, None),
         Some(_) => symbols::lane(log.lane, symptom.map(|_| Ink::Bad)),
         None => symbols::open_lane(log.lane, log.next_slot(), None),
     };
@@ -50,7 +50,8 @@ fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.font,
         );
 
-        // Each segment has a layer, so that its frame does not turn into that of its neighbour.
+        // Layers with the same id are blended from one drawing to the next. Each segment has its own id, so that its
+        // frame does not turn into that of its neighbour.
         let first_column = replica.strip.columns.get(frame.columns.start);
         let first_offset = first_column.map(|column| column.offsets.start);
         let is_deleted = *state == SegmentState::Deleted;
@@ -63,7 +64,8 @@ fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
     let slot = log.next_slot();
     let card = log.producer_card(sheet);
     // Each partition draws the producers, but a step that highlights them points at those of partition 0.
-    if log.topic.is_shown && log.replica.id.0.index == 0 {
+    let (partition, _) = log.replica.id;
+    if log.topic.is_shown && partition.index == 0 {
         sheet.target(Target::Producers, card.as_ref().map_or(slot, |card| card.rect));
     }
 
@@ -93,6 +95,7 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
     let mut shapes = vec![background.rect(rect, 6.0), edge.rect(rect, 6.0)];
 
     let mut label_start = Point::new(rect.x + 4.0, rect.y + 0.72 * font);
+    // The ring goes before the label, if the frame is wide enough for both.
     if let SegmentState::Closed(Some(share_left)) = state
         && rect.w >= 6.5 * font
     {

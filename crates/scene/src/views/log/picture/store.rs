@@ -35,7 +35,8 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
         .iter()
         .filter(|frame| !frame.segments.is_empty());
     let segments = partitura_format::counted(frames.map(|frame| frame.segments.len() as u64).sum(), "segment");
-    let mut text = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
+    let (partition, _) = log.replica.id;
+    let mut text = format!("The remote store has {segments} of P{}.", partition.index);
     text.extend(symptom.map(|symptom| format!(" Its problem: {symptom}.")));
     sheet.say(text.clone());
     sheet.hotspot(format!("log-{}", log.id), head, text, Click::NOTHING);

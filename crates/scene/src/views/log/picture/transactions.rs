@@ -26,13 +26,13 @@ fn bracket(rect: Rect, is_open: bool) -> PathData {
         (right, top),
         (right, rect.bottom() - 1.0),
     ];
-    PathData::rounded(
-        &corners.map(|(x, y)| Point::new(x, y))[..if is_open { 3 } else { 4 }],
-        3.0,
-    )
+    let corner_count = if is_open { 3 } else { 4 };
+    let radius = 3.0;
+    PathData::rounded(&corners.map(|(x, y)| Point::new(x, y))[..corner_count], radius)
 }
 
-/// Draws a bracket with its outcome above each transaction. A busy log without transactions gets one above each batch.
+/// Draws a bracket with its outcome above each transaction. Without transactions, a log with many records gets one
+/// above each batch.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let replica = log.replica;
     let row = log.brackets;
@@ -71,9 +71,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         // The labels of a lesson step must not cover the top line of the bracket.
         sheet.keep_clear(Rect { h: 3.0, ..rect });
     }
-    // Only a busy log has a description of its last batch.
+    // Only a log with many records has a description of its last batch.
     if !replica.last_batch.is_empty() && !log.topic.has_transactions {
-        let batch_bracket = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
+        let is_open = false;
+        let batch_bracket = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), is_open));
         shapes.extend(replica.strip.batches().into_iter().map(batch_bracket));
     }
     sheet.layer(format!("brackets-{}", log.id), shapes);

@@ -43,6 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font, name);
         let x = log.border(border);
         let width = label(0.0).width();
+        // The label goes right of its line, or left of it if there is no space.
         shapes.push(ink.text(if x + width + 5.0 <= row.right() {
             label(x + 5.0)
         } else {
@@ -52,9 +53,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 
     // A lesson can point at the high watermark of the replica that consumers read, even if no line is drawn.
     if log.topic.is_shown && log.replica.is_read {
+        let (partition, _) = log.replica.id;
         let x = log.border(high_watermark.unwrap_or(log.end()));
         sheet.target(
-            Target::HighWatermark(log.replica.id.0.index),
+            Target::HighWatermark(partition.index),
             Rect::new(x - 3.0, row.y, 6.0, row.h),
         );
     }

@@ -120,7 +120,8 @@ pub(crate) struct ReplicaLog {
 
 impl LogScene {
     /// Builds the scene around the topic in `shown`. `pointed` has the parts of that topic that the lesson's step
-    /// points at, and `symptoms` has its symptoms.
+    /// points at, and `symptoms` has its symptoms. `opened` is the replica whose files are listed. The other topics are
+    /// included if the partitions of all fit.
     pub(crate) fn from_world(
         shown: Focus,
         palette: &Palette,
@@ -202,7 +203,7 @@ impl LogScene {
             self.topics.retain(|topic| topic.is_shown);
         }
 
-        // Only a log with many records has a description of its last batch.
+        // A log is busy if it has many records. Only then does it have a description of its last batch.
         let busy_logs = self
             .topics
             .iter()
@@ -217,8 +218,8 @@ impl LogScene {
             if !details.has(Detail::Offsets) {
                 replica.metrics.clear();
             }
-            // The details are free outside a lesson step. The workbench also has the records that are not processed
-            // yet, and calls those the lag.
+            // This lag is counted from the committed offset. Outside a lesson step the name must say so, because the
+            // workbench calls the records that are not processed yet the lag.
             let lag_name = if details.is_unrestricted() {
                 "committed lag"
             } else {
@@ -279,6 +280,7 @@ impl LogScene {
                     reader.metrics.clear();
                     reader.counts.clear();
                 }
+                // A closed segment would show the time until retention deletes it.
                 let closed = replica
                     .states
                     .iter_mut()
@@ -300,8 +302,8 @@ struct TopicFacts<'a> {
 }
 
 impl TopicFacts<'_> {
-    /// Builds the scene of the topic, with the leaders and the other replicas that are opened or pointed at. If there
-    /// are too many partitions, the worst come first, and an opened one is never left out.
+    /// Builds the scene of the topic, with the leaders and any replica whose files are opened or that a lesson points
+    /// at. Of too many partitions, it keeps those with the worst symptoms, and the opened one.
     fn topic(&self, is_shown: bool, symptoms: &Symptoms) -> TopicLogs {
         let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
         if partitions.len() > PARTITIONS {
@@ -310,6 +312,7 @@ impl TopicFacts<'_> {
 
         let mut replicas = Vec::new();
         let mut hidden = 0;
+        // The `zip` pairs each partition with the topic's id. It yields nothing if the topic does not exist.
         for (index, (partition, topic)) in partitions
             .into_iter()
             .zip(self.focus.topic_id().into_iter().cycle())
@@ -333,6 +336,7 @@ impl TopicFacts<'_> {
                 .iter()
                 .copied()
                 .filter(|broker| Some(*broker) == read_from || is_wanted(broker));
+            // The remote store of a tiered partition is drawn as a log above the replicas.
             if let Some(read_from) = read_from
                 && self.is_tiered(id)
             {
@@ -409,7 +413,8 @@ impl TopicFacts<'_> {
             Vec::new()
         };
 
-        // The last stable offset and the high watermark get a line only if they hold records back.
+        // The last stable offset and the high watermark get a line only if they hold records back. So each is paired
+        // with the next limit, which it must be below.
         let lines = [
             (log.last_stable(high_watermark), high_watermark),
             (high_watermark, log.end()),
@@ -459,6 +464,7 @@ fn is_written_in_transactions(topic: Focus) -> bool {
 /// Describes the newest batch of a log. Returns `None` for a log with few records, as in a lesson that is not about
 /// batches.
 fn last_batch(log: &Log) -> Option<String> {
+    // Few records means at most twice as many as a strip has columns.
     if log.end() <= 2 * COLUMNS as u64 {
         return None;
     }

@@ -34,6 +34,7 @@ pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, descr
     let max_wait_us = world
         .broker_of(reader)
         .map_or(u64::MAX, Broker::remote_fetch_max_wait_us);
+    // The store has a symptom if it refuses calls, or if a read takes longer than the broker waits for it.
     let symptom = match refused.len() {
         0 if store.read_us() > max_wait_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
         0 => None,
@@ -47,7 +48,7 @@ pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, descr
     } else {
         None
     };
-    // The flag says that the local log ends before the last deleted offset.
+    // If all segments are deleted, the lane says so. The flag marks them as lost: the local log ends before them.
     let emptied = deleted_end.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
     ReplicaLog {
         // Brokers are numbered from 1, so 0 can stand for the store.

@@ -10,8 +10,8 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_format::{counted, grouped};
 
-/// Draws the database that holds the effects, with a slot for each job. `rows` collects the tiles of the queue and of
-/// the log.
+/// Draws the database into which the consumers of both sides of a migration write, with a slot for each job's effect.
+/// `rows` collects the tiles of the queue and of the log.
 pub(super) fn draw(
     sheet: &mut Sheet,
     rows: &mut [JobTiles; 2],
@@ -52,8 +52,9 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, layout: &MigrationLayout, columns: &C
     for (index, x, column) in layout.shown(columns) {
         if index > 0 && columns.list[index - 1].owner != column.owner {
             let x = x - layout.pitch / 2.0;
-            let top = layout.lanes[0].y;
-            let bottom = layout.lanes[1].bottom();
+            let [queue_lane, log_lane] = layout.lanes;
+            let top = queue_lane.y;
+            let bottom = log_lane.bottom();
             shapes.push(Ink::Text.stroke(2.5).path(PathData::lines(&[(x, top), (x, bottom)])));
             shapes.extend([top, bottom].map(|y| Ink::Text.fill().circle(Point::new(x, y), 3.5)));
         }
@@ -64,7 +65,8 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, layout: &MigrationLayout, columns: &C
     sheet.layer("cuts", shapes);
 }
 
-/// Adds the tiles of a job's effects. Returns their arrows, or the job's empty slot.
+/// Draws a job's effects in its `slot` of the database. The queue's consumer, Kafka's, both or neither may have applied
+/// it. Adds a tile to `rows` for each effect, and returns the other shapes: arrows, marks, or the empty slot.
 fn draw_column(
     sheet: &mut Sheet,
     rows: &mut [JobTiles; 2],

@@ -34,7 +34,8 @@ struct MigrationLayout {
     tile: (f64, f64),
 }
 
-/// Draws the migration, if the run has one: the effects, both sides, and the producer's card at the top right.
+/// Draws the migration from RabbitMQ to Kafka, if the run has one: the database with the jobs' effects, the queue above
+/// it and the log below it, and the producer's card at the top right.
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
     let Some((migration, _)) = sheet.run.world().migration() else {
         return;
@@ -48,6 +49,7 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &ComparedBroker) {
         ProducerCard::height(sheet.font, has_two_lines) - 2.0,
     );
     card.rect.x = bounds.right() - card.rect.w;
+    // Each side collects its own tiles.
     let mut rows = ROWS.map(JobTiles::new);
     effects::draw(sheet, &mut rows, &layout, &columns, migration);
     for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
@@ -64,11 +66,12 @@ impl MigrationLayout {
     /// them. All heights are multiples of `height`, that of a tile.
     fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
         let count: usize = if sheet.is_narrow() { 16 } else { 19 };
-        // The producer's trunk takes the space of a column at the right.
+        // The extra 1.8 columns are the margins, and the producer's line that runs down at the right.
         let pitch = bounds.w / (count as f64 + 1.8);
         let title = ProductRow::title_height(sheet);
         let left = bounds.x + 0.4 * pitch;
         let width = pitch * count as f64;
+        // The two lanes, the effects and the gaps between them need the height of 8.4 tiles.
         let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 8.4);
         let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);
         let effects = around(
@@ -84,11 +87,13 @@ impl MigrationLayout {
             .filter(|index| *index < columns.list.len())
             .max()
             .unwrap_or(columns.list.len());
+        // The view ends half its width after that reader, or after the last job. The 1 is for the free slot.
+        let end_in_list = columns.list.len().min(furthest_reader + count / 2) + 1;
         // The picture scrolls by `PAGE` columns at a time. Count from the first job of the run, so that the pages stay
         // the same when the list drops old jobs. `earlier` is the number of those dropped.
-        let end = columns.earlier + (columns.list.len().min(furthest_reader + count / 2) + 1) as u64;
-        let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
-        let first = first as f64 - columns.earlier as f64;
+        let end_in_run = columns.earlier + end_in_list as u64;
+        let first_in_run = end_in_run.saturating_sub(count as u64).next_multiple_of(PAGE);
+        let first = first_in_run as f64 - columns.earlier as f64;
         Self {
             lanes: [lane(bounds.y + title), lane(bounds.bottom() - title - 1.35 * height)],
             effects,

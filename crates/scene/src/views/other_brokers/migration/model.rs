@@ -44,6 +44,8 @@ pub(super) struct Columns {
 }
 
 impl Columns {
+    /// Builds a column for each job that was recently processed, or is among the first to wait in the queue or in
+    /// Kafka. They are in the order in which the jobs were sent.
     pub(super) fn new(sheet: &Sheet, migration: &Migration, queue: &ComparedBroker) -> Self {
         // The latest processed messages, and the number of those before them.
         let (recent, earlier) = migration.recent();
@@ -84,17 +86,10 @@ fn in_queue<'r>(queue: &ComparedBroker<'r>) -> impl Iterator<Item = MigratedMess
         .map(|work| work.delivery.body);
     let prefetched = (0..model.consumers().len()).flat_map(move |index| model.prefetched(index).take(MAX_WAITING));
     let items = in_work.chain(prefetched.chain(model.queued().take(MAX_WAITING)).copied());
-    items.map(
-        |WorkItem {
-             subject,
-             sequence,
-             sent_us,
-             ..
-         }| MigratedMessage {
-            sent_us,
-            id: (subject, sequence),
-        },
-    )
+    items.map(|item: WorkItem| MigratedMessage {
+        sent_us: item.sent_us,
+        id: (item.subject, item.sequence),
+    })
 }
 
 /// Returns the first jobs of each partition that Kafka's group has not processed.

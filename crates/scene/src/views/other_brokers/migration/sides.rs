@@ -11,7 +11,8 @@ use partitura_draw::symbols::{cursor, open_lane};
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
-/// Draws a side. `producer` is the bounds of the producer's card.
+/// Draws one side of a migration, RabbitMQ's queue or Kafka's log: its lane, its title, its jobs and its consumer.
+/// `producer` is the bounds of the producer's card.
 pub(super) fn draw(
     sheet: &mut Sheet,
     jobs: &mut JobTiles,
@@ -60,6 +61,7 @@ pub(super) fn draw(
     sheet.layer(name, shapes);
 
     for (_, x, column) in layout.shown(columns) {
+        // Both sides show the jobs that wait. Only Kafka keeps a job after it is processed.
         let is_kept = !is_queue && column.is_processed_by(side);
         if is_kept || column.outcome(side) == MigrationOutcome::Waiting {
             let job = Job {

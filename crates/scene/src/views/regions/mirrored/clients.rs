@@ -21,6 +21,7 @@ fn has_clients(topic: Focus) -> bool {
 /// Draws the clients of both regions. A region without clients gets empty cards, or the failover arrow if it had some.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     let world = sheet.run.world();
+    // Each region is a world of its own, with the topic that MirrorMaker copies.
     let topics = REGIONS.map(|region| world.region(region).and_then(World::mirrored));
     let [Some(east), Some(west)] = topics else { return };
     // The clients are at home in east, unless only west has any.
@@ -54,20 +55,23 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
 /// Draws the failover arrow from the region `from` to the other one. Its label is in the row that the clients have
 /// left.
 fn failover_arrow(layout: &Layout, from: Region) -> Vec<Shape> {
-    // `aisle` is the centre x and the width of the gap between the columns. The label goes into the right column.
-    let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
+    // The arrow runs in the aisle, the gap between the two columns. The label goes into the right column, west's.
+    let (aisle_x, aisle_width) = layout.aisle;
+    let end = |region| Point::new(aisle_x, layout.title(region).y);
     let (left, right) = layout.column(Region::West);
     let label = |text: String| text_at(left, end(from).y, layout.font, text).strong();
     let whole = label(format!("clients moved to {}", from.other().name()));
-    let label = if left < right {
+    let has_right_column = left < right;
+    let label = if has_right_column {
         whole.or(label("clients moved".to_owned()), right - left)
     } else {
         // With one column, the arrow is at the right edge.
         let baseline = whole.at.y;
-        whole.end().at(layout.column(Region::East).1, baseline)
+        let (_, east_right) = layout.column(Region::East);
+        whole.end().at(east_right, baseline)
     };
     vec![
-        arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus),
+        arrow(end(from), end(from.other()), 0.15 * aisle_width, Ink::Focus),
         Ink::Focus.text(label),
     ]
 }
@@ -78,6 +82,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
     let port = inner_edge(rect, region, rect.centre().x);
     let group = topic.group().name();
     let region_name = region.name();
+    // `title` is on the card, a lesson points at it by `name`, and `shapes` begins with the lines to the logs.
     let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
             let own_column = columns.iter().find(|column| column.origin() == region);
@@ -127,7 +132,7 @@ fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
     sheet.edge(&course, width)
 }
 
-/// A line from the group to its position in each log that it reads.
+/// Returns a line from `port`, a point on the card of the group in `region`, to its position in each log that it reads.
 fn read_lines(columns: &[Column], region: Region, port: Point) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for column in columns {

@@ -18,7 +18,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         shapes.extend(processed(column));
     }
     for (log, lane) in column.logs() {
-        // The remote log gets its cursor only while a consumer reads it, or with the offsets.
+        // The source log always has a cursor. Its copy in the other region has one only while a consumer reads it, or
+        // if the offsets are shown.
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
         if is_shown && let Some(position) = log.group_at {
             let ink = if log.is_read { Ink::Text } else { Ink::Faint };
@@ -62,11 +63,13 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Vec<Shape> {
     for (_, lane) in column.logs() {
         let rect = strips.stretch(lane, longest);
         let radius = (0.36 * lane.h).min(0.5 * rect.w);
+        // A narrower range has no space for the symbol.
         if rect.w > 12.0 {
             shapes.extend(again_symbol(rect.centre(), radius));
         }
     }
     let text = format!("{} twice", column.count(twice));
+    // `caption` chooses the y, from the first of `rows` that has space.
     let label = text_at(remote_bounds.centre().x, 0.0, layout.font, &text)
         .strong()
         .middle();
@@ -86,8 +89,8 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Vec<Shape> {
     shapes
 }
 
-/// Draws the arrow from the group's offset in the source to the translated offset. The further it points back, the more
-/// records are processed again.
+/// Draws the arrow from the group's offset in the source log to MirrorMaker's translation of it in the remote log. The
+/// further it points back, the more records are processed again after a failover.
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Vec<Shape>> {
     if !column.shows_offsets {
         return None;
@@ -103,6 +106,7 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Ve
     } else {
         "translated offset"
     };
+    // `caption` chooses the y, from the first of the given rows that has space.
     let label = text_at(to.x - 4.0, 0.0, layout.font, text).end();
     column.caption(sheet, label.ink(Ink::Warn), &[layout.gap_y(target), layout.middle_y()]);
     let distance = counted(position.abs_diff(translated), "offset");

@@ -54,11 +54,13 @@ pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) 
     } else {
         (CELLS * strip.pitch.cell).min(strip.end() - left).max(MIN_WIDTH)
     };
+    // The channel ends where the source log ends, and the card is centred on it. Both stay within the column.
     let x = (strip.end() - width / 2.0).max(left + width / 2.0);
     let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
     let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
 
+    // The channel is open while MirrorMaker runs and both partitions have a leader.
     let shapes = if is_open(pair) {
         let from = inner_edge(column.source_lane, origin, x);
         let to = inner_edge(column.remote_lane, origin.other(), x);
@@ -132,9 +134,11 @@ fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     } else {
         format!("MirrorMaker cannot copy from {from} to {to}.")
     };
-    // A MirrorMaker runs in the region that it copies to, and `mirror()` is the one in east. Actions reach that one, or
-    // else the only one.
-    let takes_actions = origin == Region::West || world.mirror().is_none();
+    // A MirrorMaker runs in the region that it copies to, and the run's world is east. The user's actions go to the
+    // MirrorMaker in east if there is one, and else to that in west.
+    let runs_in_east = origin == Region::West;
+    let east_has_mirror = world.mirror().is_some();
+    let takes_actions = runs_in_east || !east_has_mirror;
     let click = if takes_actions {
         Click::on(Target::System(SystemPart::System(System::Mirror), None))
     } else {

@@ -46,6 +46,7 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
         if is_remote && column.shows_offsets && repeats.iter().any(is_in) {
             RecordLook::Again
         } else if !is_remote && log.is_down && is_in(&pair.tail()) {
+            // The tail, which is not mirrored yet, is lost with its region. It keeps its colour even if it was read.
             RecordLook::Plain
         } else {
             RecordLook::read_if(log.processed.iter().any(is_in))
@@ -56,7 +57,7 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
     let region = log.region.name();
     sheet.log(&LogPicture {
         instance: instance(origin, is_remote),
-        // Both regions number the records of a subject from 1, so only one of east can be the one that a lesson names.
+        // Both regions number their records from 1, so an id occurs in both. A lesson always means the record of east.
         shows_names: origin == Region::East,
         end: log.stored.end,
         named: Some(&sheet.named_offsets(pair.source.log)),
@@ -135,6 +136,7 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
     let Some((fetched, age_us)) = pair.fetched.clone() else {
         return;
     };
+    // A fetch is on its way for the latency between the regions, plus the time to write it.
     let is_in_flight = pair.mirror_runs == Some(true) && age_us < latency_us + WRITING_US;
     if !is_in_flight || !strip.has_cells() {
         return;
@@ -149,8 +151,10 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
         };
         let to = Point::new(cell.centre().x, column.remote_lane.centre().y);
         let rect = around(between(cell.centre(), to, share), cell.w, cell.h);
-        // The tile has the instance of the remote log, where it will stay, and shows its key.
-        let mut tile = sheet.keyed_tile(record.id, instance(column.origin(), true), rect, true);
+        // The tile has the id that it will have in the remote log, so that it stays the same tile when it lands.
+        let is_remote = true;
+        let shows_key = true;
+        let mut tile = sheet.keyed_tile(record.id, instance(column.origin(), is_remote), rect, shows_key);
         // As in the logs, only a record of east can be the one that a lesson names.
         if column.origin() != Region::East {
             tile.title = None;

@@ -35,6 +35,7 @@ struct Column<'w> {
 }
 
 impl<'w> Column<'w> {
+    /// Lays out a source log and its remote log, each in a lane of its region.
     fn new(sheet: &mut Sheet, layout: &Layout, pair: LogPair<'w>) -> Self {
         let origin = pair.source.region;
         let source_lane = layout.lane(origin, origin);
@@ -74,6 +75,7 @@ impl<'w> Column<'w> {
     }
 
     /// Writes `label` within the column, in the first of `rows` that has space, and as near to its own x as possible.
+    /// Each row is a y coordinate, which is added to that of the label.
     fn caption(&self, sheet: &mut Sheet, label: Label, rows: &[f64]) {
         /// The horizontal offsets to try in each row, in pixels.
         const SHIFTS: [f64; 9] = [0.0, -15.0, 15.0, -30.0, 30.0, -50.0, 50.0, -75.0, 75.0];
@@ -111,6 +113,8 @@ fn part_name(region: Region, name: &str) -> String {
     }
 }
 
+/// Draws two regions that MirrorMaker connects. The records produced in east have a column with their source log and
+/// their remote log. Those produced in west have a second one, if there are any.
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.run.world();
     let Some(of_east) = LogPair::from_world(world, Region::East) else {
@@ -151,9 +155,10 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let mut shapes = symbols::card(rect, is_down, None);
     let title = layout.title(region);
     let symbol_size = 0.2 * rect.h;
-    let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
+    let [producer_x, consumer_x] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
     let mut x = title.x;
-    let clients_x = producer.min(consumer);
+    // The symbol and the name must end before the first client's card.
+    let clients_x = producer_x.min(consumer_x);
     // The name has priority if there is no space for both the name and the symbol, a stack of three servers.
     if clients_x - x > 1.25 * symbol_size + 3.5 * layout.font {
         let centre = Point::new(x + symbol_size / 2.0, title.y);

@@ -57,6 +57,7 @@ pub(super) fn has_running_consumer(topic: Focus) -> bool {
 
 impl<'w> LogPair<'w> {
     /// Returns the source and remote logs for the records produced in `region`, or `None` until both topics exist.
+    /// `east` is the run's own world, through which both regions are reached.
     pub(super) fn from_world(east: &'w World, region: Region) -> Option<Self> {
         let target = east.region(region.other())?;
         let source = east.region(region)?.mirrored()?;
@@ -65,7 +66,9 @@ impl<'w> LogPair<'w> {
         let logs = source.indexed_leaders_or_longest();
         let logs =
             logs.filter_map(|(index, source)| Some((index, (source.log(), remote.leader_or_longest(index)?.log()))));
+        // `false` sorts first, so this falls back to the first partition if all are empty.
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
+        // The two logs are drawn in line, so the offsets of the remote log are mapped to those of the source.
         let in_source = |offset| position_in_source(source_log, remote_log, offset);
         let mirror_runs = target.mirror().map(|_| target.is_alive(NodeId::System(System::Mirror)));
         Some(Self {
@@ -125,7 +128,8 @@ impl<'w> LogPair<'w> {
             (true, true) => None,
             // The group has moved, and began to process at the translated offset.
             (true, false) => last_processed.map(|stretch| stretch.start).or(self.remote.group_at),
-            // An offset at the end of what the group has processed there is its own commit, and no translation.
+            // The group does not read the remote log. Its offset there is a translation, unless it is the end of what
+            // the group has processed there earlier. Then it is the group's own commit.
             (false, _) => self
                 .remote
                 .group_at
@@ -150,7 +154,8 @@ impl<'w> RegionLog<'w> {
         let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
         let offsets = log.start()..log.end();
         let group_offset = position.or(committed);
-        // The offset is only a hint for where to probe, so any will do if the group has none.
+        // Find the ranges that the group has processed. Its offset is only a hint for where to probe, so any will do if
+        // it has none.
         let processed = matching_ranges(&offsets, group_offset.unwrap_or(0), |offset| {
             topic.has_handled(partition, offset)
         });

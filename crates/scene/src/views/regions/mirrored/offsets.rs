@@ -53,6 +53,7 @@ pub(super) fn matching_ranges(
     sort(&mut probes);
 
     let mut ranges = Vec::new();
+    // The start of the range that the previous probe is in, or `None` if that probe did not match.
     let mut open_start = probes.first().copied().filter(|first| is_match(*first));
     for pair in probes.windows(2) {
         let mut before = pair[0];

@@ -17,7 +17,8 @@ pub(super) struct Strips {
 }
 
 impl Strips {
-    /// Lays out both logs. With `shows_all`, they zoom out to their whole length, so that stretches can be compared.
+    /// Lays out the source log and the remote log, both by the source's offsets so that a record and its copy line up.
+    /// With `shows_all`, they zoom out to their whole length.
     pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, [source, remote]: [Rect; 2], shows_all: bool) -> Self {
         let offsets = pair.source.stored.clone();
         let per_s = if pair.source.is_down {

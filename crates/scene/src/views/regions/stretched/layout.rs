@@ -21,6 +21,8 @@ pub(super) struct Layout {
 }
 
 impl Layout {
+    /// Lays out a stretched cluster: three sites in a triangle that stands on its tip, the producer beside the leader,
+    /// and the write latencies below them.
     pub(super) fn new(sheet: &mut Sheet, model: &Stretched) -> Self {
         let (width, height) = sheet.size;
         // `ground` is the margin of the background around a site, and `w` and `h` are the size of a site.
@@ -31,7 +33,8 @@ impl Layout {
         let w = (0.26 * width).clamp(122.0, 280.0);
         let h = (0.28 * map.h).clamp(54.0, 112.0);
 
-        // The sites move apart with the latency, from side by side to the edges of the map.
+        // The sites move apart with the latency, from side by side (a `spread` of 0) to the edges of the map (1). `dx`
+        // and `dy` are their distances from the centre.
         let spread = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
         let distance = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
         let dx = distance(w / 2.0 + 0.5 * ground, (map.w - w) / 2.0);
@@ -45,6 +48,7 @@ impl Layout {
             client_size(sheet.font, 0.45 * h),
             0.06 * width,
         );
+        // Keep the producer inside the map.
         let x = producer.x.min(map.right() - producer.w).max(map.x);
         let y = producer.y;
         Self {

@@ -22,6 +22,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let latency = time_down(model.latency_us(one, other)).replace(".0 ", " ");
 
         // The label stands beside the link, towards the middle of the triangle.
+        // The distance is in multiples of the font size. A label is wider than high, so a slanted link needs more.
         let distance_ems = if from.y == to.y {
             2.2
         } else if sheet.is_narrow() {
@@ -59,6 +60,7 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     let (from, to) = layout.link(leader, follower);
     let length = from.distance(to);
     let width = 0.25 * sheet.font;
+    // The sites are too close for arrows between them.
     if length < 2.5 * sheet.font {
         return None;
     }
@@ -70,7 +72,7 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     };
     let [out_from, out_to] = [from, to].map(|end| aside(end, 2.0 * width));
     if let Some((_, progress)) = follower_site.incoming {
-        // The record is the head of this arrow.
+        // The record is still on its way. Its tile is drawn at the end of this straight line, in place of an arrowhead.
         let course = Course::Arc(out_from, between(out_from, out_to, progress), 0.0);
         return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
     }
@@ -79,6 +81,7 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     if follower_site.log.end() < leader_site.log.end() {
         return None;
     }
+    // The returning arrow grows for one latency, from the time at which the follower stored the record.
     let copied_us = model.round_trips.replicated_us(model.partition, follower_site.broker)?;
     let since_us = sheet.now.saturating_sub(copied_us);
     let progress = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);

@@ -45,18 +45,20 @@ pub(super) struct Wait {
 }
 
 impl<'w> Stretched<'w> {
-    /// The first partition of the shown topic. `None` until it exists.
+    /// Builds the model for the first partition of the shown topic, with a site for each replica. Returns `None` until
+    /// the partition exists.
     pub(super) fn from_sheet(sheet: &Sheet<'w>) -> Option<Self> {
         let focus = sheet.focus;
         let projections = sheet.run.projections();
-        let row = sheet.shown.view.partitions.first()?;
-        let id = focus.topic_id()?.partition_at(row.index);
-        let mut brokers = row.replicas.clone();
-        if let Some(index) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
+        let partition = sheet.shown.view.partitions.first()?;
+        let id = focus.topic_id()?.partition_at(partition.index);
+        let mut brokers = partition.replicas.clone();
+        if let Some(index) = brokers.iter().position(|broker| Some(*broker) == partition.leader) {
             // Only the first `MAX_SITES` replicas are drawn, and the leader must be among them.
             brokers.swap(index, index.min(MAX_SITES - 1));
         }
 
+        // The replication messages of this partition that are in the network now.
         let mut flights = Vec::new();
         focus.flights(&mut flights);
         flights.retain(|flight| flight.kind == FlightKind::Replicate && flight.partition == id);
@@ -68,7 +70,7 @@ impl<'w> Stretched<'w> {
                 broker: *broker,
                 log: focus.world().replica_at(*broker, id)?.log(),
                 is_down,
-                is_in_sync: row.isr.contains(broker),
+                is_in_sync: partition.isr.contains(broker),
                 session_left: if is_down { session_left(sheet, *broker) } else { None },
                 incoming: if is_down {
                     None
@@ -88,15 +90,15 @@ impl<'w> Stretched<'w> {
             .traffic
             .sent
             .newest(0)
-            .filter(|sample| sample.partition == row.index);
+            .filter(|sample| sample.partition == partition.index);
         let mut unanswered: Vec<Sample> = sent
-            .take(projections.traffic.unacknowledged(row.index) as usize)
+            .take(projections.traffic.unacknowledged(partition.index) as usize)
             .copied()
             .collect();
         unanswered.reverse();
         Some(Self {
-            partition: row.index,
-            leader: sites.iter().position(|site| Some(site.broker) == row.leader),
+            partition: partition.index,
+            leader: sites.iter().position(|site| Some(site.broker) == partition.leader),
             sites,
             unanswered,
             round_trips: &projections.round_trips,

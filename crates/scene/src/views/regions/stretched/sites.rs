@@ -14,6 +14,7 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
     sheet.layer("grounds", rects.map(ground).collect());
 }
 
+/// Draws the card of each site's broker, with its header and the log of its replica.
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let logs = Vec::from_iter(model.sites.iter().map(|site| site.log));
     let content = StripContent::aligned(&logs, sheet.focus.rate().into());
@@ -84,13 +85,9 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize, content: &StripContent) {
     let site = &model.sites[index];
     let lane = lane_of(layout.sites[index]);
-    // The `true` asks for cells that are wide enough for the names of the keys.
-    let strip = sheet.strip(
-        "replicas",
-        lane,
-        sheet.cell_width(lane, content.offsets.end, true),
-        content,
-    );
+    let shows_keys = true;
+    let cell_width = sheet.cell_width(lane, content.offsets.end, shows_keys);
+    let strip = sheet.strip("replicas", lane, cell_width, content);
     // All replicas have the same records, so the broker tells their tiles apart.
     let instance = u16::from(site.broker.0);
     let leads = model.leader == Some(index);
@@ -110,11 +107,11 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     let (from, to) = layout.link(leader, index);
     let slot = strip.slot(strip.border(site.log.end()));
     let rect = around(between(from, to, progress), slot.w, slot.h);
-    // The first record stands for its batch.
+    // One tile stands for the batch in flight: its first record, which the leader has at the follower's log end.
     if records > 0
         && let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end())
     {
-        let tile = sheet.keyed_tile(record.id, instance, rect, true).without_name();
+        let tile = sheet.keyed_tile(record.id, instance, rect, shows_keys).without_name();
         sheet.record_once(tile.along([from]));
     }
 }

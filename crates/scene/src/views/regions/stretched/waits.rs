@@ -14,6 +14,7 @@ const MIN_SCALE_US: Micros = 180_000;
 pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
     let font = sheet.font;
     let all = model.waits(sheet.now);
+    // The newest writes are at the end. A low area has space for one bar fewer.
     let rows = if bounds.h < 90.0 { 3 } else { 4 };
     let shown = &all[all.len().saturating_sub(rows)..];
     let full_us = shown.iter().map(|wait| wait.us).fold(MIN_SCALE_US, Micros::max);
@@ -42,7 +43,8 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
         .value = last_wait_us;
 }
 
-/// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged.
+/// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged. A latency of `full_us`
+/// fills the row.
 fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     let y = row.centre().y;
     let size = 0.84 * row.h;
