@@ -230,6 +230,7 @@ pub fn clear(context: &CanvasRenderingContext2d, size: (f64, f64), zoom: f64) ->
     let width = (size.0 * scale).ceil() as u32;
     let height = (size.1 * scale).ceil() as u32;
     let canvas = context.canvas();
+    // Setting the size reallocates the canvas, so it is set only if it has changed.
     let resized = canvas.filter(|canvas| (canvas.width(), canvas.height()) != (width, height));
     if let Some(canvas) = &resized {
         canvas.set_width(width);

@@ -14,7 +14,7 @@ pub fn Presets() -> Html {
     html! { if has_presets { <Buttons /> } }
 }
 
-/// Renders the buttons that fit the run's state. *Redrive* appears while the run plays.
+/// Renders a button for each preset that the run's state allows. A preset is a ready-made action, with a number key.
 #[partitura_component::component]
 fn Buttons() -> Html {
     let context = use_run(Pace::Controls);
@@ -22,6 +22,7 @@ fn Buttons() -> Html {
     let run = page.playback.run();
     let offered = Preset::ALL.into_iter().filter(|preset| preset.is_offered(run));
     let buttons = offered.map(|preset| {
+        // A preset that fixes a problem stands out.
         let class = if preset.is_remedy() { "strong" } else { "quiet" };
         let number = preset.number();
         let inner = html! { <><kbd aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.label(run) }</> };

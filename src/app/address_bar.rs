@@ -29,6 +29,7 @@ pub(super) fn AddressBar() -> Html {
     let timer = use_mut_ref(|| None);
     use_effect(move || {
         let page = context.read();
+        // The user has changed nothing yet, or the start page is shown, which has no run to link to.
         if !page.is_touched || page.layout.is_at_start {
             timer.take();
         } else if !page.playback.is_playing() && !page.is_dragged {
@@ -36,9 +37,9 @@ pub(super) fn AddressBar() -> Html {
             context.write_address();
         } else if timer.borrow().is_none() {
             let context = context.clone();
-            let ended = timer.clone();
+            let pending = timer.clone();
             let write = move || {
-                ended.take();
+                pending.take();
                 context.write_address();
             };
             timer.replace(Some(Timeout::new(WRITTEN_EVERY_MS, write)));

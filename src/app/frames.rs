@@ -94,6 +94,7 @@ struct Drawn {
 impl Frames {
     /// Starts the frame loop, and lets `wake_frames` wake it whenever it has gone to sleep.
     pub(super) fn start(context: &RunContext) -> Self {
+        // A touch screen suggests a phone or a tablet, which gets a smaller memory budget.
         let is_mobile = media("(pointer: coarse)").is_some_and(|query| query.matches());
         let state = State {
             context: context.clone(),
@@ -191,8 +192,8 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         drawn.metrics_published_ms = wall_ms;
         publish_keyframes(&state.context.read().playback);
     }
-    // The run advances in fixed steps of display time. `advance` redraws the part that its closure returns second: none
-    // here, and each part that is due below.
+    // The run advances in fixed steps of display time. `advance` changes the page, and redraws the part that is the
+    // second value of its closure. Nothing is redrawn here, because the time of the drawings must be set first.
     let steps = drawn.timestep.due(now_us);
     let due = state
         .context
@@ -215,9 +216,11 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     // The drawings take their time from the last step, so that they do not depend on the frame rate.
     state.targets.canvases.draw_for(drawing_time_us(step_us));
     for part in due {
+        // This only redraws `part`.
         state.context.advance(|_| ((), Some(part)));
     }
-    // Yew draws after this call, and before the browser. What is spawned now runs after that.
+    // Yew renders after this function returns. A task spawned now runs after that, and before the browser shows the
+    // frame.
     spawn_local(async move { paint() });
 }
 
@@ -232,14 +235,16 @@ fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f6
     let motion = play_steps(playback, steps, |playback, step_us| {
         state.play(playback, step_us, started_ms + budget_ms)
     });
+    // The parts of the page take turns to be redrawn.
     let due = drawn.turns.next(motion, last_us);
-    // A change makes the browser lay out and composite the page, so the playhead and the clock wait for a frame that
-    // does that anyway.
-    let is_due = !due.is_empty() || motion == Motion::Resting;
-    if is_due {
+    // Moving the playhead or the clock makes the browser lay out and composite the page. So while the run moves, they
+    // wait for a frame that redraws something else.
+    let is_clock_due = !due.is_empty() || motion == Motion::Resting;
+    if is_clock_due {
         state.targets.playhead.move_to(playback.run().now());
     }
-    write_clock(&state.targets.clock, playback.run().now(), is_due, drawn);
+    write_clock(&state.targets.clock, playback.run().now(), is_clock_due, drawn);
+    // Keep the frame loop awake while the run moves.
     if motion != Motion::Resting {
         wake_frames();
     }
@@ -253,12 +258,13 @@ fn take_steps(state: &State, page: &mut PageState, steps: &[u64], started_ms: f6
 fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {
     // The clock element is added and removed with the lab and with slides, even while the run is paused.
     let node = nodes.moment.get();
-    if (is_due && drawn.now != Some(now)) || drawn.clock != node {
+    let is_new_element = drawn.clock != node;
+    if (is_due && drawn.now != Some(now)) || is_new_element {
         drawn.now = Some(now);
         drawn.clock = node;
         let (moment, micros) = clock_us(now);
         for (node_ref, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
-            // A new text node would make the browser check each `:has()` again.
+            // Reuse the text node if there is one. A new one would make the browser check each CSS `:has()` again.
             if let Some(node) = node_ref.get() {
                 node.first_child().unwrap_or(node).set_text_content(Some(text));
             }

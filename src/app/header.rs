@@ -14,6 +14,8 @@ use partitura_lesson::ViewId;
 use partitura_run::intent::UndoDirection;
 use yew::prelude::*;
 
+/// Renders the header of a run: the menu of lessons, the views, the playback controls and the buttons. A lesson, the
+/// stage and a mock interview each show only some of them.
 #[partitura_component::component]
 pub(super) fn Header() -> Html {
     let context = use_run(Pace::Controls);
@@ -52,8 +54,10 @@ pub(super) fn Header() -> Html {
             </div>
         </>
     };
-    // The `true` makes the link to the start page the heading of the page.
-    header(if is_lesson || is_stage { "lesson-top" } else { "" }, true, content)
+    let class = if is_lesson || is_stage { "lesson-top" } else { "" };
+    // The link to the start page is the heading of the page.
+    let is_brand_heading = true;
+    header(class, is_brand_heading, content)
 }
 
 fn open_menu(context: &RunContext, kind: MenuKind) -> Callback<MouseEvent> {
@@ -148,6 +152,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
     let more = button(format!("{square} more-button"), "more")
         .label("More")
         .title("Present, print, export")
+        // `None`: the button does not say whether its menu is open.
         .menu(None)
         .on(open_menu(context, MenuKind::More))
         .icon(Icon::More);
@@ -155,6 +160,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         // The other buttons need a run that can be replayed, and an interview candidate needs none of them.
         html! { <>{ theme }{ legend }</> }
     } else if !is_lesson {
+        // The button *Workbench* is shown as pressed, and leads back to the stage.
         let close = workbench(context, "quiet square").pressed(true).label("Workbench");
         html! {
             <>
@@ -163,6 +169,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
             </>
         }
     } else {
+        // A lesson hides the other buttons behind *Tools*.
         let has_tools = page.layout.has_lesson_tools;
         let tools = button(if has_tools { "ghost square" } else { "ghost tools" }, "lesson-tools")
             .label("Tools")
@@ -177,6 +184,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
     }
 }
 
+/// Renders the button *Compare*, which opens the menu of comparisons, or ends the current one.
 fn compare(context: &RunContext, is_comparing: bool) -> Html {
     let title = if is_comparing {
         "Stop comparing, and keep the left run"

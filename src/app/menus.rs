@@ -47,7 +47,7 @@ fn entries(context: &RunContext, kind: MenuKind) -> Option<Menu> {
     let page = context.read();
     let shown = context.shown(page.layout.side);
     let focus = page.panel_run().focus();
-    // A slide has no panel that could show these.
+    // A slide can show neither the panel with the events, nor *Keys*, the only view that is not of the run.
     let needs_panel = |entry: &Entry| match &entry.does {
         MenuAction::OpenView(destination) => !destination.view().is_of_the_run(),
         does => matches!(does, MenuAction::Events(_) | MenuAction::WhyLeader(_)),
@@ -65,6 +65,7 @@ fn entries(context: &RunContext, kind: MenuKind) -> Option<Menu> {
         MenuKind::More => Some(menu::more::menu(page.layout.view)),
         MenuKind::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
+            // The origin is the file or the task that the run starts from.
             let is_built_in = page.origin.is_none();
             let mut menu = menu::lessons(is_built_in.then_some(id));
             // The editor writes steps, and a challenge has none.
@@ -120,6 +121,7 @@ fn choose(context: &RunContext, action: MenuAction) {
             }
         }
         MenuAction::Open(id) => context.open_lesson(id),
+        // A trial is a suggested change to compare with. Without a title, the run is compared with a copy of itself.
         MenuAction::Compare(title) => match trials(context)
             .iter()
             .find(|trial| Some(&trial.title) == title.as_ref())

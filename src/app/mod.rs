@@ -79,6 +79,8 @@ fn Root() -> Html {
     html! { <YewduxRoot><RunProvider><App /></RunProvider></YewduxRoot> }
 }
 
+/// Renders the open page, either a run or a page of the site, and all dialogs. Also starts the frame loop and the
+/// shortcuts.
 #[partitura_component::component]
 fn App() -> Html {
     let context = use_run(Pace::Still);
@@ -102,6 +104,7 @@ fn App() -> Html {
     use_effect_with(layout.is_at_start, |is_at_start| {
         let screen = if *is_at_start { "start" } else { "run" };
         let _ = gloo::utils::document_element().set_attribute("data-place", screen);
+        // The cleanup runs when the screen changes. On leaving the start page, it focuses the lesson's heading.
         let was_at_start = *is_at_start;
         move || {
             if was_at_start {

@@ -10,6 +10,7 @@ use partitura_run::export::ExportFormat;
 use partitura_scene::menu::more::MoreEntry;
 use yew::platform::spawn_local;
 
+/// Carries out an entry of the menu *More*.
 pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
     let id = context.read().playback.run().scenario().id.clone();
     match entry {

@@ -26,6 +26,8 @@ use partitura_run::Side;
 use partitura_run::intent::Intent;
 use yew::prelude::*;
 
+/// Lays out the page of a run: the header, the text, the picture, the panel and the timeline. The style sheets arrange
+/// them by the `data-` attributes.
 #[partitura_component::component]
 pub(super) fn Page() -> Html {
     let context = use_run(Pace::Controls);
@@ -37,7 +39,7 @@ pub(super) fn Page() -> Html {
     let is_stage = page.playback.mode().is_stage();
     let is_lesson = page.playback.is_lesson();
     let has_timeline = if is_lesson {
-        // A step can point at the timeline.
+        // `pointed` is what the open step highlights, which can be the timeline.
         layout.has_lesson_tools || shown.pointed.timeline
     } else {
         !is_stage && !is_interview
@@ -156,6 +158,7 @@ fn Seeking() -> Html {
     let Some(seek) = playback.seek() else {
         return Html::default();
     };
+    // A seek can still be in progress although the run has reached its target.
     if !playback.is_seeking() || seek.to.saturating_sub(seek.from) <= SHORT_US {
         return Html::default();
     }

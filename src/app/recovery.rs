@@ -26,8 +26,9 @@ pub(super) fn use_recovery() {
     });
 }
 
-/// Returns the link to the start of the open step, or else to the start of the run with all of the user's changes.
-/// `None` if the current URL is enough: the editor saves its draft itself, and a live run is on its server.
+/// Returns the link at which a reload continues after a panic: the start of the open step, or else the start of the run
+/// with all of the user's changes. `None` if the current URL is enough: the editor saves its draft itself, and a live
+/// run is on its server.
 fn link(page: &PageState) -> Option<Link> {
     let playback = &page.playback;
     let layout = &page.layout;
@@ -35,7 +36,7 @@ fn link(page: &PageState) -> Option<Link> {
         return None;
     }
     if playback.is_lesson() && !playback.has_left_lesson() {
-        // A lesson reloads without the user's changes.
+        // A lesson reloads without the user's changes. The link names a step, if there is one, and no time.
         let step = playback.step().map(|_| playback.step_number());
         return Some(Link {
             origin: page.origin.clone(),

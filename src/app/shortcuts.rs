@@ -89,6 +89,7 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
 /// shortcuts take precedence. Shift with an arrow key always does.
 fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_capture: bool) {
     let is_in_menu = is_within(event, ".menu");
+    // After Tab, the focus no longer comes from a click.
     if event.key() == "Tab" {
         origin.is_clicked.set(false);
     }
@@ -110,6 +111,8 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
 
     let is_after_click =
         origin.is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
+    // Only a shortcut that takes precedence over the focused element is handled in the capture phase. The others wait
+    // for the bubble phase.
     if is_capture {
         let takes_precedence = is_after_click || matches!(key, Key::Skip(_));
         if is_in_menu || !takes_precedence {
@@ -121,6 +124,7 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     match key {
         // Otherwise releasing Space would press the focused button.
         Key::TogglePlay => leave_button(),
+        // This shortcut focuses the picture by keyboard, so the arrow keys then move inside it.
         Key::Picture => origin.is_picture_clicked.set(false),
         _ => {}
     }
@@ -158,7 +162,8 @@ fn press(context: &RunContext, key: Key) {
         Key::Back => Intent::PreviousStep,
         Key::Faster => Intent::Speed(speed::faster(speed)),
         Key::Slower => Intent::Speed(speed::slower(speed)),
-        // A digit answers the open question if that has so many choices, and otherwise triggers a preset action.
+        // A digit, counted from 1, answers the open question if it has such a choice. Otherwise it triggers a preset
+        // action.
         Key::Choice(number) if is_answer => Intent::Answer(GivenAnswer::Choice(number - 1)),
         Key::Choice(number) => return presets::press(context, Preset::ALL[number - 1]),
         Key::Present => return slides::toggle(context),
@@ -233,11 +238,12 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         Key::Revert(_) | Key::Skip(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
-        // These keys scroll the panel and the lesson text. Its heading gets the focus without the user asking.
+        // The up and down arrows scroll the panel and the lesson text. They stay shortcuts on its heading, because that
+        // gets the focus without the user asking.
         Key::Faster | Key::Slower => within(".panel-body, .lesson-body") && !within("h2"),
         _ => false,
     };
-    // A key that is held down repeats steps, but not play and pause.
+    // Holding a key down repeats only the shortcuts that move through the run or change its speed.
     let is_unwanted_repeat = event.repeat()
         && !matches!(
             key,

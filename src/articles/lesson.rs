@@ -16,6 +16,7 @@ pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
     let mut pictures = StepPictures::new(lesson.clone())?;
     let mut sections = Vec::new();
     let mut previews = Vec::new();
+    // Play each step. A step whose view has no static picture adds no preview.
     for (number, step) in lesson.steps.iter().enumerate() {
         pictures.execute(Intent::GoToStep(number));
         sections.push(step::played(step, &mut pictures)?);

@@ -28,12 +28,14 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let playback = pictures.playback();
     let run = playback.run();
     let view = playback.step_view();
-    // `true` lets the step's highlights show. There is no earlier snapshot to reuse.
-    let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
+    let has_highlights = true;
+    // There is no earlier snapshot to reuse.
+    let shown = ShownRun::from_playback(playback, Side::Left, has_highlights, &ShownRun::default());
     let has_panel = panel::is_needed(playback, &shown.pointed);
     let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);
 
-    // The picture gets the size that it has in the app: that of the stage, less the parts that stand around it.
+    // The picture gets the size that it has in the app, on a desktop and on a phone: the width and height of the stage,
+    // less the parts around it.
     let space_if = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
     let desk = (
         DESK.0 - space_if(has_panel, PANEL_WIDTH),
@@ -62,10 +64,11 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         playback.awaited_button().map(|_| "is-waiting"),
         has_panel.then_some("has-panel")
     );
+    let has_time = true;
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
-            <div class="caption">{ status_line(&caption::line(playback, &shown.symptoms), true) }{ caption::metric(playback) }</div>
+            <div class="caption">{ status_line(&caption::line(playback, &shown.symptoms), has_time) }{ caption::metric(playback) }</div>
             <div class="stage-frame">{ picture }</div>
         </figure>
     })

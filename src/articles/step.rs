@@ -17,13 +17,16 @@ use yew::{Callback, Html, html};
 /// are both rendered.
 pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, String> {
     let lesson = pictures.playback().run().scenario().clone();
-    // `stage` renders the picture at the current moment. The style sheet hides each `data-reply` until the checkbox of
-    // that name is ticked: "pass" or the index of a choice.
+    // `stage` renders the picture at the current moment. An article works without the app: the style sheet hides each
+    // `data-reply` until the reader ticks the checkbox of that name. That is the index of a choice, or "pass" to go on
+    // without a guess.
     let before = stage(pictures)?;
     let Some(ask) = &step.ask else {
+        // Without a question, there is a second picture only if the step has a button that plays its clip.
         pictures.execute(Intent::PlayClip);
         let after = step.button_label().map(|_| stage(pictures)).transpose()?;
         let explanation = step_explanation(step, &lesson, Html::default());
+        // A situation is the text before the clip. The explanation then stays hidden until the clip is played.
         let text = match &step.situation {
             Some(situation) => html! {
                 <>

@@ -23,6 +23,7 @@ impl Template {
     /// `start` is the built `index.html`, and `address` the site's URL. Fails if the page lacks a text that an article
     /// replaces, or if the URL is not absolute.
     pub(super) fn new(start: String, address: Option<&str>) -> Result<Self, String> {
+        // The texts at which `page` cuts `index.html`.
         let mut marks = [TITLE, DESCRIPTION, START]
             .into_iter()
             .flatten()
@@ -46,12 +47,15 @@ impl Template {
         let Article { fragment, html, .. } = article;
         let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
         let up = way_up(&folder);
-        // Cut from the end of the head to the app's styles, and end the head after them instead. So the start page's
-        // content goes, and the styles move into the head. In the body, Chromium would fetch them one after the other.
-        let page = replaced(&self.start, START, |_| String::new()).replace(START[0], "");
+        // `replaced` swaps the text between two delimiters. First remove the start page's content, which lies between
+        // `</head>` and the app's styles, and end the head after those styles instead. In the body, Chromium would
+        // fetch them one after the other.
+        let [head_end, _] = START;
+        let page = replaced(&self.start, START, |_| String::new()).replace(head_end, "");
         let page = page.replace(APP, &format!("</head>\n<body>\n{APP}"));
         let page = replaced(&page, TITLE, |_| escaped(&article.title) + " · Partitura");
         let page = replaced(&page, DESCRIPTION, |_| escaped(&article.description));
+        // The article is in a subfolder, so relative URLs have to lead up to the root of the site.
         let page = page
             .replace(" href=\"./", &format!(" href=\"{up}"))
             .replace(" src=\"./", &format!(" src=\"{up}"));
@@ -65,6 +69,7 @@ impl Template {
             "<div id=\"article\" data-fragment=\"{fragment}\">{}</div>",
             linked(&html, &folder)
         );
+        // Insert the article after the element of the app.
         let page = self
             .with_preview(&page, &folder, &article.preview)
             .replace(BEHIND_APP, &(html + BEHIND_APP));
@@ -94,15 +99,16 @@ impl Template {
         )
     }
 
-    /// Adds the Open Graph tags, which chat apps use for link previews.
+    /// Adds the Open Graph tags, which chat apps use for link previews, to the `page` in `folder`. The preview shows
+    /// the picture of `lesson`.
     fn with_preview(&self, page: &str, folder: &str, lesson: &str) -> String {
-        let part = |[open, close]: [&str; 2]| page.split(open).nth(1)?.split(close).next();
+        let text_between = |[open, close]: [&str; 2]| page.split(open).nth(1)?.split(close).next();
         let image = self.address.clone().unwrap_or_else(|| way_up(folder)) + &preview::path(lesson);
         let url = self.address.clone().map(|address| address + folder);
         let tags = [
             ("og:type", Some("website")),
-            ("og:title", part(TITLE)),
-            ("og:description", part(DESCRIPTION)),
+            ("og:title", text_between(TITLE)),
+            ("og:description", text_between(DESCRIPTION)),
             ("og:image", Some(&*image)),
             ("og:url", url.as_deref()),
             ("twitter:card", Some("summary_large_image")),
@@ -110,8 +116,8 @@ impl Template {
         let tag =
             |(name, value): (_, Option<_>)| Some(format!("\n  <meta property=\"{name}\" content=\"{}\">", value?));
         let tags: String = tags.into_iter().filter_map(tag).collect();
-        // The tags go after `</title>`.
-        page.replacen(TITLE[1], &(TITLE[1].to_owned() + &tags), 1)
+        let [_, title_end] = TITLE;
+        page.replacen(title_end, &(title_end.to_owned() + &tags), 1)
     }
 }
 
@@ -133,6 +139,7 @@ fn linked(html: &str, folder: &str) -> String {
             return target.to_owned();
         }
         let path = way_up(folder) + &target_folder;
+        // A lesson's folder is `lessons/ID/`.
         match target_folder.split('/').nth(1) {
             // The folder alone opens the first step.
             Some(id) if target == lesson_address(id, None) => path,

@@ -23,6 +23,8 @@ pub(super) struct PartCardProps {
     pub card: OpenCard,
 }
 
+/// Renders the card that edits one part of the design board, such as a topic. A card without a part is that of the
+/// brokers.
 #[partitura_component::component]
 pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     let context = use_run(Pace::Still);
@@ -59,6 +61,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
                 { close.icon(Icon::Close) }
             </div>
             <p class="board-problem" role="alert" data-testid="card-problem">{ card.problem.clone() }</p>
+            // While the user picks a part to connect, the candidates (`offers`) replace the rest of the card.
             if let Some((id, (direction, offers))) = card.part.as_ref().zip(card.offers.as_ref()) {
                 { connections::offers(&context, id, *direction, offers) }
             } else {
@@ -93,6 +96,7 @@ fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
 
 /// Renders the buttons at the bottom of the card. Each is left out if it does not apply to the card's part.
 fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Html {
+    // A button that closes the card, and then calls `go`.
     let leave = |text: &'static str, id: &'static str, go: Callback<()>| {
         let onclick = context.callback(move |context, _| {
             close_card(context);

@@ -31,6 +31,7 @@ pub(super) fn list(context: &RunContext, part: Option<&PartId>, choices: &[Choic
     }
 }
 
+/// Renders one choice of a card: its label, the name of its Kafka setting, and a stepper or a drop-down list.
 fn row(
     Choice {
         label,
@@ -43,6 +44,7 @@ fn row(
     let control = match control {
         ChoiceControl::Number { value, max } => stepper(label, setting, *value, *max, on_choose),
         ChoiceControl::List { options, current } => {
+            // An option can set several settings, so its value in the list is its index.
             let entries = options.iter().enumerate();
             let entries: Vec<_> = entries
                 .map(|(index, option)| (index.to_string(), option.label.clone()))
@@ -65,6 +67,7 @@ fn row(
     }
 }
 
+/// Renders a number field for `setting` between a minus and a plus button, which keep it from 1 to `max`.
 fn stepper(
     label: &'static str,
     setting: &'static Setting,

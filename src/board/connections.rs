@@ -10,6 +10,7 @@ use yew::prelude::*;
 /// Renders the connections of a part: one line for its inputs, and one for its outputs.
 pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
     let side = |direction: Direction| {
+        // There is no verb if this kind of part has no such side.
         let verb = direction.verb(id.kind)?;
         let (others, test_id): (Vec<&PartId>, _) = match direction {
             Direction::In => (board.inputs(id).collect(), "connect-in"),
@@ -26,6 +27,7 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
             html! { <span class="board-chip">{ &other.name }{ cut }</span> }
         };
         let own = id.clone();
+        // A side without a connection gets a highlighted button.
         let is_needed = others.is_empty();
         let connect = button(if is_needed { "quiet is-needed" } else { "ghost" }, test_id)
             .label(format!("Connect: {verb}"))
@@ -82,6 +84,7 @@ pub(super) fn cancel(context: &RunContext) -> bool {
 /// Lists all other parts as candidates to connect. Each that cannot be connected says why.
 pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, offers: &[ConnectionCandidate]) -> Html {
     let entry = |ConnectionCandidate { part, edit, note }: &ConnectionCandidate| {
+        // `edit` is the change that makes the connection, or `None` if it is refused.
         let edit = edit.clone();
         let is_refused = edit.is_none();
         let onclick = context.callback(move |context, _| edit.iter().for_each(|edit| _ = apply(context, edit)));

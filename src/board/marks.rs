@@ -14,12 +14,14 @@ pub struct BoardMarksProps {
     pub part_bounds: Vec<(PartId, Rect)>,
 }
 
+/// Renders the open card of the design board, and frames its part and the parts that it can be connected to.
 #[partitura_component::component]
 pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     let context = use_run(Pace::Still);
     let state = use_store_value::<BoardState>();
     // A card belongs to its board, and to the run that it was opened in.
     let scenario = context.read().playback.run().scenario().id.clone();
+    // The cleanup closes the card when the board is removed, or another scenario is opened.
     use_effect_with(scenario, {
         let context = context.clone();
         move |_| move || close_card(&context)

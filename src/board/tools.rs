@@ -16,13 +16,14 @@ const KINDS: [(PartKind, &str); 5] = [
     (PartKind::Database, "Database"),
 ];
 
+/// Renders the buttons below the design board: one for each kind of part that can be added, and one for the brokers.
 #[partitura_component::component]
 pub fn BoardTools() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
     let run = page.playback.run();
     let board = Board::from_run(page.playback.run());
-    let add = |(kind, name): (PartKind, &str)| {
+    let add_button = |(kind, name): (PartKind, &str)| {
         button("ghost", format!("add-{}", kind.name()))
             .label(format!("Add: {name}"))
             .on(context.callback(move |context, _| add(context, kind)))
@@ -35,7 +36,7 @@ pub fn BoardTools() -> Html {
     html! {
         <div class="board-tools" role="group" aria-label="Add a part" data-screen-only="">
             <div>
-                { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add) }
+                { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add_button) }
                 // The board of an interview has no timeline, which is where Undo usually is.
                 if page.is_interview() { { undo.text("Undo") } }
                 { brokers.text(counted(run.setup().brokers.into(), "broker")) }

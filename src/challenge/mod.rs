@@ -34,6 +34,8 @@ pub struct ChallengePanelProps {
     pub clock: Option<Html>,
 }
 
+/// Renders the panel of a challenge: its task, its requirements with the verdicts of the last test, the design's cost,
+/// and the button that tests it.
 #[partitura_component::component]
 pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let context = use_run(Pace::Still);
@@ -61,7 +63,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         return Html::default();
     };
 
-    // Only a built-in challenge that was opened by itself is one of a numbered series.
+    // Only a built-in challenge is numbered, and only if it was not opened from a file, a task or another page.
     let is_in_series = page.origin.is_none() && page.layout.path.is_none();
     let number = if is_in_series {
         CHALLENGES.iter().position(|(id, _)| *id == scenario.id)
@@ -123,6 +125,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         html! { <requirement::RequirementRow key={index} {index} {requirement} {verdict} is_stale={!is_current} /> }
     });
 
+    // The footer: the cost, the budget and the buttons.
     let cost = design.cost();
     let is_busy = is_testing && is_current && !has_passed;
     let budget = known().find_map(|(_, requirement)| match requirement.test {
@@ -130,6 +133,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         RequirementTest::Played { .. } => None,
     });
     let budget = budget.unwrap_or_default();
+    // A mock interview does not reveal the best known cost.
     let best = match clarifications {
         Some(_) => String::new(),
         None => format!(" · best known: {}", dollars(challenge.best_cost)),

@@ -51,14 +51,15 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
     let page = context.read();
     let is_on_path = page.layout.path == Some(path) && page.is_challenge();
     let context = context.clone();
-    // Loading a design file counts as a change, although it brings a new scenario instance.
-    let is_file = page.origin.is_some();
     let previous_scenario = use_mut_ref(|| None);
     let plan = page.playback.run().plan();
-    // Each opened link has its own scenario instance. The browser's Back button must not restore an older design.
+    // An edit keeps the scenario instance, but each opened link has a new one. A link does not count as a change, or
+    // the browser's Back button would replace the design with an older one.
     let is_edit = previous_scenario
         .replace(Some(plan.scenario.clone()))
         .is_some_and(|before| Rc::ptr_eq(&before, &plan.scenario));
+    // Loading a design file does count, although it brings a new instance.
+    let is_file = page.origin.is_some();
     use_effect_with(is_on_path.then(|| plan.only_settings()), move |plan| {
         if (is_edit || is_file)
             && let Some(plan) = plan

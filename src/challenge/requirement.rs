@@ -22,6 +22,7 @@ pub(super) struct RequirementRowProps {
     pub is_stale: bool,
 }
 
+/// Renders one requirement of a challenge with its verdict. A failed one offers a replay of the failure, and a hint.
 #[partitura_component::component]
 pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     let context = use_run(Pace::Still);
@@ -32,6 +33,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     let Some(challenge) = &scenario.challenge else {
         return Html::default();
     };
+    // An open verdict is shown like none.
     let verdict = props
         .verdict
         .as_ref()
@@ -52,7 +54,7 @@ pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
                 shows_hint.set(!*shows_hint);
             }))
     };
-    // A replay is played on the current design, so that of an earlier design is not offered.
+    // A replay runs on the current design, so it is not offered if the verdict is on an earlier one.
     let replay = if props.is_stale {
         None
     } else {

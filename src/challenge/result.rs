@@ -20,17 +20,19 @@ pub(super) fn view(
     on_more: &Callback<MoreEntry>,
 ) -> Html {
     let design = &examination.design;
+    // The verdicts on the faults beyond the requirements, which an interviewer might ask about.
     let follow_ups = examination.follow_ups();
     let cost = design.cost();
     let best = design.challenge.best_cost;
     let against_best = match cost.total.cmp(&best) {
+        // A design with objections is not compared with the best one.
         _ if !examination.is_good() => String::new(),
         Ordering::Less => format!(", {} less than the best known design", dollars(best - cost.total)),
         Ordering::Equal => ", the same as the best known design".to_owned(),
         Ordering::Greater => format!(", {} more than the best known design", dollars(cost.total - best)),
     };
     let is_failed = |(_, verdict): &&(&str, RequirementVerdict)| verdict.state == RequirementState::Failed;
-    let limit = |(title, verdict): &(&str, RequirementVerdict)| {
+    let failure_row = |(title, verdict): &(&str, RequirementVerdict)| {
         let watch = verdict.replay.as_ref().map(|replay| watch_button(context, replay));
         html! { <li><b>{ format!("{title}. ") }</b>{ verdict.sentence() }{ " " }{ watch }</li> }
     };
@@ -59,7 +61,7 @@ pub(super) fn view(
             if !context.read().is_interview() {
                 <h3>{ "What it still cannot survive" }</h3>
                 <ul data-testid="limits">
-                    { for follow_ups.iter().filter(is_failed).map(limit) }
+                    { for follow_ups.iter().filter(is_failed).map(failure_row) }
                     if !examination.is_over() {
                         <li>{ "The follow-up questions are being played." }</li>
                     } else if !follow_ups.iter().any(|one| is_failed(&one)) {
@@ -82,6 +84,7 @@ pub(super) fn view(
     }
 }
 
+/// Renders the buttons that export the design: as a diagram, as a design file, and as files for a real Kafka.
 fn exports(context: &RunContext, examination: &Examination, on_more: &Callback<MoreEntry>) -> Html {
     let on_more = on_more.clone();
     let diagram = context.callback(move |context, _| {

@@ -13,6 +13,7 @@ pub(super) struct TaskButtonProps {
     pub requirements: Vec<(String, String)>,
 }
 
+/// Renders the button that shows the task and its requirements in a dialog.
 #[partitura_component::component]
 pub(super) fn TaskButton(props: &TaskButtonProps) -> Html {
     let is_open = use_state_eq(|| false);

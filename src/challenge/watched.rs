@@ -12,6 +12,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
+/// Renders the button *Watch it*, which plays the test run `replay` on the current design.
 pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
     let replay = replay.clone();
     let onclick = context.callback(move |context, _| {
@@ -20,6 +21,7 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
             Ok(plan) => plan,
             Err(problem) => return context.say(problem),
         };
+        // `WatchedMetric` reads this state. The run was opened here, so it has no other page to link back to.
         let watched = Some(Rc::new((plan.clone(), replay.clone())));
         context.dispatch::<TestState>().reduce_mut(|state| {
             state.watched = watched;
@@ -41,6 +43,7 @@ pub fn WatchedMetric() -> Html {
     let state = use_store_value::<TestState>();
     let page = context.read();
     let run = page.playback.run();
+    // The replay counts only while the open run still has its seed and its faults.
     let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
     let replay = state.watched.as_deref().filter(is_shown).map(|(_, replay)| replay);
     // `counts.focus_changes` changes when another run is opened, whose playback needs the waits again.
@@ -51,6 +54,7 @@ pub fn WatchedMetric() -> Html {
     let Some(replay) = replay else {
         return Html::default();
     };
+    // The current size of the violation.
     let amount = replay.amount_at(run.now());
     let watch_without_faults = context.callback(|context, _| {
         let plan = context.read().playback.run().plan().only_settings();
@@ -62,7 +66,7 @@ pub fn WatchedMetric() -> Html {
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
     let end = button("link", "end-watching").screen_only().on(watch_without_faults);
-    // A run that another page has opened ends with the link back to that page.
+    // If a mock interview or the marks of a class have opened the run, a link back there replaces the button.
     let way_back = match page.layout.path {
         _ if !state.is_watched_from_path => None,
         Some(path @ PathId::Mock) => {

@@ -25,6 +25,8 @@ pub(super) struct AssignmentPageProps {
 #[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
     let context = use_run(Pace::Still);
+    // The homework that this browser has stored. `named.0` holds the ids of the parts, and is empty if the URL has
+    // none.
     let kept = use_store_value::<Kept<Homework>>();
     let work = kept.0.on(&named.to_string());
     let begin_again = context.callback(|context, _| {
@@ -63,6 +65,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
         .collect();
     let unfinished = parts.iter().filter(|(is_done, _)| !is_done).count();
     let value = (*name).clone();
+    // `None` until the student has typed a name.
     let hand_in = StudentSubmission::new(&name, work);
     html! {
         <main class="path">
@@ -90,7 +93,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
     }
 }
 
-/// Whether a part is done, and its row. `lesson` is `None` for a challenge.
+/// Returns whether the part `id` of an assignment is done, and its row in the list. `lesson` is `None` for a challenge.
 fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
         let asking = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].ask.is_some());

@@ -15,6 +15,7 @@ fn show(parts: String) {
     address::redirect(&ClassPage::Compose(parts).to_string());
 }
 
+/// Renders the page on which a teacher adds, reorders and removes the lessons and challenges of an assignment.
 pub(super) fn view(assignment: &Assignment) -> Html {
     let menu = |label: &'static str, parts: Vec<(&str, String)>| {
         let not_added = parts.into_iter().filter(|(id, _)| !assignment.0.contains(id));
@@ -28,6 +29,7 @@ pub(super) fn view(assignment: &Assignment) -> Html {
         html! { <SelectField {label} {options} value="" on_choose={move |id| show(format!("{before},{id}"))} /> }
     };
     let row = |(index, id): (usize, &&str)| {
+        // A button that applies `change` to the parts. It is disabled if that changes nothing.
         let edit_button = |label: &str, change: fn(&mut Vec<&'static str>, usize)| {
             let mut changed = assignment.clone();
             change(&mut changed.0, index);

@@ -7,6 +7,7 @@ use partitura_exam::{Assignment, ClassPage};
 use partitura_run::link::Task;
 use yew::prelude::*;
 
+/// Renders what a teacher hands out for an assignment: its link and QR code, and links to its worksheet and answers.
 pub(super) fn view(assignment: &Assignment) -> Html {
     // Returns the URL fragment of a page, with the whole assignment encoded in it.
     let address = |page: fn(String) -> ClassPage| page(assignment.to_string()).to_string();

@@ -32,7 +32,8 @@ fn add(store: &Dispatch<Class>, source: &str, text: &str) {
     play(store.clone());
 }
 
-/// Starts to run the unsolved lessons and unmarked designs in the background, unless that is already under way.
+/// Starts to simulate the lessons whose answers are not known yet, and the designs that have no marks yet. Does nothing
+/// if that is already under way.
 fn play(store: Dispatch<Class>) {
     if !store.get().is_playing {
         store.reduce_mut(|class| {
@@ -49,7 +50,8 @@ fn play(store: Dispatch<Class>) {
     }
 }
 
-/// Runs all unsolved lessons and unmarked designs on workers, including those that are added meanwhile.
+/// Simulates each lesson to find its answers, and each design to mark it, on workers. Includes those that are added
+/// meanwhile.
 async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
     loop {
         let lessons = store.get().marking.unsolved();
@@ -117,6 +119,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             address::redirect(&ClassPage::Mark.to_string());
         }
     });
+    // Pasted text is taken at once, and the field is emptied for the next paste.
     let oninput = context.callback(|context, event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlTextAreaElement>();
         add(&context.dispatch(), "The pasted text", &field.value());
@@ -142,6 +145,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
         all if jobs_left == 0 => format!("{all} marked."),
         all => format!("{all}. Still to play: {jobs_left}."),
     };
+    let allows_multiple = true;
     html! {
         <main class="marking" {ondrop}>
             { heading("Mark a class") }
@@ -151,7 +155,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
                 <textarea class="field" rows="2" {oninput} />
             </label>
             <div class="practice-buttons on-screen">
-                { file_button("Choose files", true, &on_files) }
+                { file_button("Choose files", allows_multiple, &on_files) }
                 if !marking.submissions.is_empty() {
                     { button("strong", "").disabled(jobs_left > 0).on(csv).text("Save as CSV") }
                     { button("quiet", "").on(forget).text("Another class") }

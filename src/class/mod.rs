@@ -20,6 +20,8 @@ use partitura_exam::{Assignment, ClassPage};
 use worksheet::Worksheet;
 use yew::prelude::*;
 
+/// Renders one of the pages for teaching a class. `parts` in an address lists the lessons and challenges of an
+/// assignment.
 pub fn view(page: &ClassPage) -> Html {
     // The page's address. As a Yew key, it resets a component when another assignment is opened.
     let key = page.to_string();
@@ -32,6 +34,7 @@ pub fn view(page: &ClassPage) -> Html {
     let has_answers = matches!(page, ClassPage::Answers(_));
     let page = match page {
         ClassPage::Ready => ready::view(),
+        // A slide has no site frame around it.
         ClassPage::Slide(index) => return html! { <slide::ClassSlide index={*index} /> },
         ClassPage::Compose(parts) => if_valid(parts, &|assignment| compose::view(&assignment)),
         ClassPage::Worksheet(parts) | ClassPage::Answers(parts) => if_valid(
@@ -40,6 +43,7 @@ pub fn view(page: &ClassPage) -> Html {
         ),
         ClassPage::Assignment(parts) => if_valid(parts, &|named| html! { <AssignmentPage key={&*key} {named} /> }),
         ClassPage::Mark => html! { <MarkingPage link={None::<String>} /> },
+        // The address itself contains the student's submission.
         ClassPage::HandIn(_) => html! { <MarkingPage link={Some(key)} /> },
     };
     html! { <SiteFrame section={SiteSection::Class}>{ page }</SiteFrame> }

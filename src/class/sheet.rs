@@ -17,6 +17,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
         let mark = &column.marks[row];
         let description = column.cell_text(row);
         let content = match mark {
+            // `marks` has the verdicts on the whole design, and `column.index` is the requirement of this column.
             Mark::Failed(marks) if marks.verdicts[column.index].replay.is_some() => {
                 let marks = marks.clone();
                 let hand_in = marking.submissions[row].clone();

@@ -17,6 +17,8 @@ pub(super) struct ClassSlideProps {
     pub index: usize,
 }
 
+/// Renders the slide for part `index` of the ready-made class, with the QR code of the students' page. Arrow keys turn
+/// the slides.
 #[partitura_component::component]
 pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
     let index = index.min(PARTS.len() - 1);

@@ -32,6 +32,7 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
     Ok(solved)
 }
 
+/// Renders the printable worksheet of an assignment: blank, or with the answers.
 #[partitura_component::component]
 pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
     let ids = props.assignment.lessons();
@@ -63,7 +64,8 @@ pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
 
 /// Renders a question of the worksheet: with its answer if `solution` is given, and otherwise to be filled in.
 fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
-    // The verdict on a passed question has the text of the right answer, and the reason for it.
+    // A skipped guess (`Pass`) is made up here, because its verdict has the text of the right answer and the reason for
+    // it. The step index 0 does not matter.
     let answer = solution.and_then(|solution| Guess::solved(0, GivenAnswer::Pass, *solution).verdict(ask)?.solution);
     let choices = match &ask.answers {
         Answers::Choices(choices) => choices.iter().map(|choice| format!("☐ {}", choice.answer)).collect(),
@@ -102,6 +104,8 @@ pub(super) fn answers(id: &str) -> Option<Html> {
     })
 }
 
+/// Renders a challenge for the worksheet: its requirements to fill in, or the best known design. `None` if `id` is not
+/// a built-in challenge.
 fn challenge(id: &str, has_answers: bool) -> Option<Html> {
     let scenario = Scenario::built_in(id)?;
     Some(html! {

@@ -10,6 +10,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::status_line::StatusLine;
 use yew::prelude::*;
 
+/// Renders two compared runs side by side, and the table of their metrics.
 #[partitura_component::component]
 pub fn Pair() -> Html {
     let context = use_run(Pace::Still);
@@ -33,9 +34,10 @@ pub fn Pair() -> Html {
     }
 }
 
+/// Renders one run of a comparison: its title, its status and its picture.
 #[partitura_component::component]
 fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
-    // Both sides render with the right picture, because `contrast`, which has their titles, is updated at that pace.
+    // `contrast` has the titles of both runs. It is updated with the right picture, so both sides render at that pace.
     let context = use_run(Pace::Picture(Side::Right));
     let page = context.read();
     let title = context

@@ -41,6 +41,7 @@ pub fn ComparisonTable() -> Html {
     let switch = match *chosen {
         ChosenMetrics::Differing => switch("Show equal metrics, too", ChosenMetrics::All),
         ChosenMetrics::All => switch("Show only what differs", ChosenMetrics::Differing),
+        // A fixed list of metrics has no switch. If it matches no row, the whole table is left out.
         ChosenMetrics::Only(_) if table.groups.is_empty() => return Html::default(),
         ChosenMetrics::Only(_) => Html::default(),
     };

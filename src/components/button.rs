@@ -93,6 +93,7 @@ impl Button {
         self.html(icon_svg(icon))
     }
 
+    /// Finishes the button, with `inner` as its content.
     pub fn html(self, inner: Html) -> Html {
         html! {
             <button

@@ -16,6 +16,7 @@ struct CopiedCodeProps {
     text: AttrValue,
 }
 
+/// Renders a block of code with a button that copies it.
 #[partitura_component::component]
 fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
     let is_copied = use_state(|| false);

@@ -73,6 +73,7 @@ impl TableCell {
         self
     }
 
+    /// Renders the cell. `scope` says what a heading applies to, `row` or `col`, unless it spans several columns.
     fn view(&self, scope: &'static str) -> Html {
         let scope = if self.span.is_some() { "colgroup" } else { scope };
         html! {
@@ -143,6 +144,7 @@ pub struct DataTableProps {
     pub test_id: Option<AttrValue>,
 }
 
+/// Renders a table. With `hides_head`, only screen readers get the column headings.
 #[partitura_component::component]
 pub fn DataTable(props: &DataTableProps) -> Html {
     let row = |row: &TableRow| {

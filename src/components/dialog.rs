@@ -23,6 +23,7 @@ pub struct DialogProps {
     pub children: Html,
 }
 
+/// A modal dialog that is open while the component is mounted. Its button, Escape and a click on the backdrop close it.
 #[partitura_component::component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();

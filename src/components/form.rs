@@ -32,6 +32,7 @@ fn labelled(label: &AttrValue, control: Html) -> Html {
     html! { <label class="form-field"><span>{ label }</span>{ control }</label> }
 }
 
+/// A labelled text field, or a text area if it has `rows`.
 #[partitura_component::component]
 pub fn TextField(props: &FieldProps) -> Html {
     let name = props.name.clone();
@@ -113,10 +114,11 @@ pub struct SelectProps {
     pub name: Option<AttrValue>,
 }
 
+/// A labelled drop-down list that always shows `value`.
 #[partitura_component::component]
 pub fn SelectField(props: &SelectProps) -> Html {
     let select = use_node_ref();
-    // Once the person has chosen, the attribute `selected` has no effect.
+    // The value is set after each render, because the attribute `selected` has no effect once the user has chosen.
     use_effect({
         let select = select.clone();
         let value = props.value.clone();

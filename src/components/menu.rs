@@ -44,6 +44,7 @@ impl Component for MenuPopup {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        // When the menu opens, keep it inside the window, and focus its first entry.
         if !first {
             return;
         }
@@ -76,6 +77,7 @@ impl Component for MenuPopup {
         let on_context = props.on_close.reform(|event: MouseEvent| event.prevent_default());
         html! {
             <aside aria-label="Menu">
+                // The veil lies behind the menu, so a click beside the menu closes it.
                 <div class="menu-veil" onclick={close} oncontextmenu={on_context}></div>
                 <div
                     ref={self.list.clone()}
@@ -106,6 +108,8 @@ fn keep_inside(list: &HtmlElement, (x, y): (f64, f64)) {
     }
 }
 
+/// Renders a menu entry, below its heading if it has one. A refused entry is disabled, and shows why instead of its
+/// note.
 fn item(entry: &Entry, on_choose: &Callback<MenuAction>) -> Html {
     let does = entry.does.clone();
     let refused = entry.refused;
@@ -146,6 +150,8 @@ fn entries(list: &Element) -> Vec<HtmlElement> {
 }
 
 impl MenuPopup {
+    /// Returns the key handler of the menu. The arrow keys move the focus and wrap around, and Escape or Tab closes the
+    /// menu.
     fn on_key(&self, props: &MenuProps) -> Callback<KeyboardEvent> {
         let list = self.list.clone();
         let on_close = props.on_close.clone();
@@ -158,6 +164,7 @@ impl MenuPopup {
             let current = entries
                 .iter()
                 .position(|entry| Some(AsRef::<Element>::as_ref(entry)) == focused.as_ref());
+            // At least 1, so that an empty menu causes no division by zero.
             let count = entries.len().max(1);
             let next = match event.key().as_str() {
                 "ArrowDown" => current.map_or(0, |current| (current + 1) % count),

@@ -78,7 +78,8 @@ impl Component for Term {
             event.stop_propagation();
             Some(TermMsg::Show)
         });
-        // The focus may move from the word to the link in its explanation.
+        // Hide the explanation when the focus leaves, unless it only moves from the word to the link in the
+        // explanation.
         let whole = self.whole.clone();
         let on_leave = link.batch_callback(move |event: FocusEvent| {
             let next = event.related_target().and_then(|next| next.dyn_into::<Node>().ok());
@@ -106,6 +107,7 @@ impl Component for Term {
                     // A long name of a setting may wrap after each dot.
                     { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }if part.ends_with('.') { <wbr /> }</> }) }
                 </span>
+                // `moment` is the address of a lesson step that shows the term.
                 if let Some(position) = self.tooltip_position {
                     <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={position.style()}>
                         <strong>{ props.title.clone() }</strong>{ " " }{ props.meaning.clone() }

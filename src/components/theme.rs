@@ -43,6 +43,7 @@ pub struct ThemeButtonProps {
 pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
     let (theme, dispatch) = use_store::<Theme>();
     let next = theme.next();
+    let icon = theme.row().1;
     let label = format!("Theme: {}. Switch to {}", theme.name(), next.name());
     let onclick = props.on_change.reform(move |_| {
         next.store();
@@ -59,7 +60,7 @@ pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
             aria-label={label}
             {onclick}
         >
-            { icon_svg(theme.row().1) }
+            { icon_svg(icon) }
         </button>
     }
 }

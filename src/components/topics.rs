@@ -26,6 +26,7 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
         })
     });
     let one = |topic: &TopicEntry| {
+        // A topic shows its symptom if it has one, and otherwise its size.
         let state = match &topic.mark {
             Some(mark) => symptom_badge(Some(mark)),
             None => html! { <small>{ &topic.size }</small> },
@@ -42,6 +43,7 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
             let state = topic.mark.as_ref().map_or(&topic.size, |mark| &mark.label);
             (topic.name.clone(), format!("{}: {state}", topic.name))
         };
+        // The first option stays selected, so the closed list shows the summary of the other topics.
         let options = [(String::new(), summary)]
             .into_iter()
             .chain(bar.others.iter().map(option));

@@ -17,6 +17,7 @@ pub struct ClockNodes {
     pub micros: NodeRef,
 }
 
+/// Renders the playback controls. The clock is left empty, because the frame loop writes into it through `clock`.
 pub fn view(playback: &Playback, clock: &ClockNodes, on_intent: &Callback<Intent>) -> Html {
     let restart = button("ghost square", "restart")
         .title("Back to 00:00")
@@ -44,6 +45,7 @@ pub fn view(playback: &Playback, clock: &ClockNodes, on_intent: &Callback<Intent
     }
 }
 
+/// Renders the button that plays or pauses the run.
 pub fn play(playing: bool, on_intent: &Callback<Intent>) -> Html {
     let (icon, label) = if playing {
         (Icon::Pause, "Pause (space)")
@@ -68,6 +70,7 @@ pub fn play(playing: bool, on_intent: &Callback<Intent>) -> Html {
 /// The stops of the speed slider that have a label below them.
 const LABELLED_STOPS: [usize; 5] = [0, 3, 6, 9, 13];
 
+/// Renders the speed slider, set to `now`. Each notch is one of the available speeds, and some have a clickable label.
 fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
     let last = speed::LAST;
     let on_input = on_intent.reform(|event: InputEvent| {

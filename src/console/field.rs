@@ -62,6 +62,7 @@ pub struct CommandFieldProps {
     pub send: Callback<ConsoleMsg>,
 }
 
+/// Renders the console's prompt and input field, and turns its keys and multi-line pastes into messages.
 #[partitura_component::component]
 pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProps) -> Html {
     let onkeydown = send.filter_reform({

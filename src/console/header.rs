@@ -14,6 +14,7 @@ pub struct ConsoleHeaderProps {
     pub send: Callback<ConsoleMsg>,
 }
 
+/// Renders the console's header: example commands, and buttons for the keys that a phone does not have.
 #[partitura_component::component]
 pub fn ConsoleHeader(props: &ConsoleHeaderProps) -> Html {
     let example = |(name, line): (&'static str, String)| {
@@ -22,23 +23,23 @@ pub fn ConsoleHeader(props: &ConsoleHeaderProps) -> Html {
             .on(props.send.reform(move |_| ConsoleMsg::Example(line.clone())))
             .text(name)
     };
-    let sends = |class, msg: fn() -> ConsoleMsg| button(class, "").on(props.send.reform(move |_| msg()));
+    let message_button = |class, msg: fn() -> ConsoleMsg| button(class, "").on(props.send.reform(move |_| msg()));
     let size = if props.is_large { "Smaller" } else { "Larger" };
     html! {
         <header>
             <h2>{ "Console" }</h2>
             if props.prompt == Prompt::Command {
                 <div class="console-examples">{ for examples(&props.topic).map(example) }</div>
-                { sends("ghost", || ConsoleMsg::Complete).title("Completes the word").text("Tab") }
+                { message_button("ghost", || ConsoleMsg::Complete).title("Completes the word").text("Tab") }
             }
             if props.prompt == Prompt::Record {
-                { sends("ghost", || ConsoleMsg::EndInput).title("Ends the input").text("Ctrl-D") }
+                { message_button("ghost", || ConsoleMsg::EndInput).title("Ends the input").text("Ctrl-D") }
             }
             if props.prompt != Prompt::Command {
-                { sends("ghost", || ConsoleMsg::Interrupt).title("Ends the command").text("Ctrl-C") }
+                { message_button("ghost", || ConsoleMsg::Interrupt).title("Ends the command").text("Ctrl-C") }
             }
-            { sends("ghost console-larger", || ConsoleMsg::Resize).text(size) }
-            { sends("ghost", || ConsoleMsg::Close).text("Close") }
+            { message_button("ghost console-larger", || ConsoleMsg::Resize).text(size) }
+            { message_button("ghost", || ConsoleMsg::Close).text("Close") }
         </header>
     }
 }

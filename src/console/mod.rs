@@ -112,6 +112,7 @@ fn use_console_address(context: &RunContext) {
     });
 }
 
+/// Reads each file that was dropped on the console, and sends it to the console as a message.
 fn read_dropped_files(event: &DragEvent, send: &Callback<ConsoleMsg>) {
     event.prevent_default();
     let Some(files) = files::dropped(event).map(gloo::file::FileList::from) else {

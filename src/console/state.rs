@@ -80,6 +80,7 @@ impl ConsoleState {
                 self.enter(&[&line], context);
             }
             ConsoleMsg::Paste(pasted) => {
+                // Each complete line is entered. What follows the last line break stays in the field.
                 let (before, after) = field.around_selection();
                 let text = before + &pasted;
                 let (lines, rest) = whole_lines(&text);
@@ -108,6 +109,7 @@ impl ConsoleState {
                 window.add_file(&name, file);
                 self.wants_end = true;
             }
+            // A click that selects text must not move the focus, so that the text can be copied.
             ConsoleMsg::ScreenClicked if is_text_selected() => return false,
             ConsoleMsg::ScreenClicked => field.focus(),
             ConsoleMsg::Resize => self.is_large = !self.is_large,
@@ -180,10 +182,12 @@ impl ConsoleState {
                 self.console.window.terminal.abandon();
                 self.console.window.collect_output();
             }
+            // The closure gives the console the URL of the run, for commands that print it.
             let link_state = page.link_state();
             let effects = self.console.poll(&mut page.playback, &|playback: &Playback| {
                 address_of(&link_state.link(playback))
             });
+            // `wanted` is the topic or group to show, and `has_acted` is whether a command has changed the run.
             let has_changed = effects.has_acted || effects.wanted.is_some();
             if let Some(selection) = effects.wanted {
                 page.execute(Intent::Show(selection));
@@ -192,6 +196,7 @@ impl ConsoleState {
                 page.leave_lesson();
                 page.is_touched = true;
             }
+            // The first value is the result, and the second is the part of the page to redraw.
             (effects.has_printed, has_changed.then_some(DuePart::All))
         })
     }

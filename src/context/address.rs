@@ -144,12 +144,14 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
     }
     match playback_of(&link, link.lesson()) {
         Ok(playback) => OpenedLink {
+            // Even an intact link gets a notice if its lesson has moved or changed.
             problems: match problems.is_empty() {
                 true => moved_lesson_notice(&fragment).or_else(|| stale_changes_notice(playback.run().plan())),
                 false => Some(link_problems(&problems, "The rest is open.")),
             },
             playback: Some(playback),
             link_state: LinkedPage {
+                // The free mode opens on the view *System*, unless the link names a view or a time.
                 view_id: link
                     .view_id
                     .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),
@@ -249,6 +251,7 @@ pub(super) fn follow_with_folder() {
     if document.get_element_by_id("start").is_some() {
         return;
     }
+    // The path may have changed above, and `own_fragment` with it.
     if article_fragment != article::own_fragment() {
         // The title is still that of the article, which is no longer shown.
         document.set_title("Partitura");

@@ -20,7 +20,7 @@ pub struct Kept<T>(pub T);
 
 impl<T: Keep> Store for Kept<T> {
     fn new(context: &Context) -> Self {
-        // `gloo` throws if the browser refuses its storage.
+        // `storage()` is checked first, because `gloo` throws if the browser refuses its storage.
         let stored = || {
             Self(
                 storage()

@@ -74,6 +74,7 @@ where
     let start = {
         let outcome = outcome.setter();
         Callback::from(move |()| {
+            // Only one load runs at a time.
             if is_loading.replace(true) {
                 return;
             }

@@ -13,7 +13,7 @@ impl RunContext {
     pub fn open_address(&self) {
         let scenario = address::scenario();
         if !address::has_lesson(scenario) {
-            // The address bar must keep its link until the lesson is loaded.
+            // An untouched page does not write the address bar, which must keep its link until the lesson is loaded.
             self.change(|page| page.is_touched = false);
             let context = self.clone();
             return spawn_local(async move {
@@ -30,6 +30,7 @@ impl RunContext {
         self.take_address();
         if address::is_start() {
             self.change(PageState::open_start);
+            // This closes the banner with any earlier problems.
             return self.report(None);
         }
         // On the start page there is no open run to keep if the link cannot be played.
@@ -40,9 +41,10 @@ impl RunContext {
 
     /// Reports that a lesson could not be loaded. The open run stays, and its link is restored to the address bar.
     fn lesson_is_missing(&self) {
+        // Accept the failed URL as opened, and mark the page as touched below, so that the run's link overwrites it.
         self.take_address();
         self.change(|page| {
-            // The run of the start page has no timeline.
+            // The start page's run has no timeline, so an empty cluster is opened instead.
             if page.layout.is_at_start {
                 page.open_link(Some(address::plain(partitura_lesson::EMPTY)), LinkedPage::default());
             }

@@ -21,6 +21,7 @@ pub fn use_title(title: &str) {
         if article::element().is_none() {
             document().set_title(title);
         }
+        // The next page can mount before this one is dropped, so only the last user restores the initial title.
         USERS.set(USERS.get() + 1);
         move || {
             USERS.set(USERS.get() - 1);

@@ -18,6 +18,8 @@ pub struct ChapterTextProps {
     pub address: HandbookAddress,
 }
 
+/// Renders a handbook chapter, and scrolls to the heading in `address`. Says so if that chapter or heading does not
+/// exist.
 #[partitura_component::component]
 pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Html {
     let chapter = &files.chapter;

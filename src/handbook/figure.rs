@@ -14,11 +14,13 @@ const SIZE: (f64, f64) = (440.0, 280.0);
 
 /// Draws the last frame of `step`. Returns `None` if the handbook only links to that step.
 pub(super) fn figure(step: &HandbookStep, lessons: &[Scenario]) -> Option<Html> {
+    // Only a few lessons of one chapter have figures.
     if step.chapter != CHAPTER || !LESSONS.contains(&&*step.lesson) {
         return None;
     }
     let lesson = lessons.iter().find(|lesson| lesson.id == step.lesson)?;
     let mut pictures = StepPictures::new(lesson.clone()).ok()?;
+    // The handbook counts steps from 1, and `play` from 0.
     pictures.play(step.step.checked_sub(1)?);
     let picture = pictures.picture(SIZE).ok()?;
 

@@ -40,6 +40,7 @@ pub async fn load(id: String) -> Result<ChapterFiles, String> {
         .filter_map(|step| Some((step.heading.clone(), figure(step, &lessons)?)));
     Ok(ChapterFiles {
         figures: figures.collect(),
+        // An unknown id falls back to the table of contents.
         chapter: chapters.next().unwrap_or(contents),
         next: chapters.next(),
         moments,

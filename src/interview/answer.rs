@@ -15,8 +15,8 @@ pub struct SpokenAnswerProps {
 #[partitura_component::component]
 pub fn SpokenAnswer(props: &SpokenAnswerProps) -> Html {
     let id = props.lesson;
-    // `true`: the file is needed at once.
-    match use_loaded(true, move || library::lessons([id])) {
+    let is_needed = true;
+    match use_loaded(is_needed, move || library::lessons([id])) {
         Loaded::Waiting => html! { <p>{ "Loading the answer …" }</p> },
         Loaded::Failed(problem, retry) => html! {
             <p>{ problem }{ " " }{ button("quiet", "").on(retry.reform(|_| ())).text("Try again") }</p>

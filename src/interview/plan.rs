@@ -7,6 +7,7 @@ use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
 use yew::prelude::*;
 
+/// Renders the study plan for an interview: its lessons, and a button that opens the first unfinished one.
 #[partitura_component::component]
 pub(super) fn PathPlan() -> Html {
     let is_needed = true;
@@ -19,6 +20,7 @@ pub(super) fn PathPlan() -> Html {
     };
     let minutes: u64 = lessons.iter().map(Scenario::minutes).sum();
     let (id, start) = match BEFORE_AN_INTERVIEW.iter().position(|id| !is_done(id)) {
+        // If all lessons are done, the plan starts over.
         None | Some(0) => (BEFORE_AN_INTERVIEW[0], "Start with lesson 1".to_owned()),
         Some(open) => (BEFORE_AN_INTERVIEW[open], format!("Continue with lesson {}", open + 1)),
     };

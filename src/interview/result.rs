@@ -7,6 +7,7 @@ use partitura_lesson::{BEFORE_AN_INTERVIEW, question_of};
 use yew::prelude::*;
 use yewdux::use_store_value;
 
+/// Renders the result of the study plan: how many guesses were right, and a card for each wrong one.
 #[partitura_component::component]
 pub(super) fn PathResult() -> Html {
     let heading = use_first_focus(());
@@ -37,6 +38,7 @@ pub(super) fn PathResult() -> Html {
     }
 }
 
+/// Renders a wrong guess with the right answer, and a link back to its step.
 fn card(guess: &JudgedGuess) -> Html {
     let way_back = format!(
         "See it again: step {} of “{}”",

@@ -10,10 +10,12 @@ use yew::prelude::*;
 /// duplicates.
 const CHALLENGE: &str = "#v1;scenario=ad-clicks";
 
+/// Renders the answers to say aloud: first those of the core lessons, then those of the rest of the study plan.
 #[partitura_component::component]
 pub(super) fn PathSay() -> Html {
     let heading = use_first_focus(());
     let others = BEFORE_AN_INTERVIEW.into_iter().filter(|id| !CORE_LESSONS.contains(id));
+    // The study plan begins with the story, so this is the first lesson after it.
     let after_the_story = PathId::Interview.address_of(BEFORE_AN_INTERVIEW[STORY.len()], None);
     html! {
         <main class="path">

@@ -15,6 +15,8 @@ use yew::prelude::*;
 /// A change of the focus interrupts speech, so the text follows a moment after the heading.
 const TEXT_DELAY_MS: u32 = 500;
 
+/// Announces each new text of the lesson to screen readers: moves the focus to its heading, and then puts the text into
+/// a hidden status element.
 #[partitura_component::component]
 pub(super) fn Announcement() -> Html {
     let context = use_run(Pace::Controls);
@@ -52,7 +54,7 @@ pub fn focus_heading() {
     }
 }
 
-/// Returns what the lesson shows below its heading.
+/// Returns what the lesson shows below its heading, as plain text for screen readers.
 fn plain_text(playback: &Playback) -> String {
     let Some(step) = playback.step() else {
         return String::new();
@@ -78,6 +80,7 @@ fn plain_text(playback: &Playback) -> String {
         // The answers are actions, and the step's own text does not describe the one that is played.
         sentences.extend(attempts::played(playback).map(|choice| choice.why.to_string()));
     } else if !playback.awaits_verdict() {
+        // The result is known: the played action or the verdict on the guess comes before the explanation.
         sentences.extend(attempts::played(playback).map(attempts::heading));
         let guess = playback.guess().zip(step.ask.as_ref().filter(|ask| !ask.has_actions()));
         let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));

@@ -37,7 +37,8 @@ pub fn verdict(playback: &Playback) -> Html {
     }
 }
 
-/// Renders a button for each answer, with the result that it has led to. Renders nothing for other questions.
+/// Renders a button for each answer that is an action, with its result once it has been tried. Renders nothing if the
+/// answers are not actions.
 pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let (Some(ask), Some(guess)) = (playback.action_question(), playback.guess()) else {
         return Html::default();
@@ -45,7 +46,7 @@ pub fn row(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let metric = playback.step().and_then(|step| step.metric.as_ref());
     let name = metric.map_or("", |metric| &metric.name);
     let attempt = |(index, choice): (usize, &Choice)| {
-        // Beside the number, a cross would read as a multiplication sign.
+        // A failure gets an alert icon, because a cross beside the number would read as a multiplication sign.
         let marked = |text: &str, icon: Icon, verdict: &'static str| {
             html! { <b>{ icon_svg(icon) }{ text }<span class="visually-hidden">{ verdict }</span></b> }
         };

@@ -48,7 +48,8 @@ fn LineAndMetric() -> Html {
         status_line(&line, has_time)
     });
     let metric = use_unless_seeking(playback, || metric(playback));
-    // While the run plays, the picture lags behind it, so both texts are delayed as much.
+    // While the run plays, the picture lags behind it, so both are delayed as much. New words in `text` also wait until
+    // the old ones could be read. The metric passes none, so it never waits for that.
     let line = use_with_picture(&context, &text, line);
     let metric = use_with_picture(&context, "", metric);
     html! { <>{ line }{ metric }</> }
@@ -85,9 +86,10 @@ pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
 /// Renders the row above the picture: the status line, the metric, what lies ahead, and the button that plays the clip.
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
-    // The predicted result of the last change, if it is still in the future.
+    // The predicted result of the last change, if it is still in the future. `Some(None)` shows the button without a
+    // text.
     let ahead = playback.ahead().map(|ahead| {
-        // The stage does not give away what a class is waiting for, so it gets the button without the text.
+        // The stage does not give away what a class is waiting for.
         if playback.mode().is_stage() {
             return None;
         }
@@ -99,6 +101,11 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
     // Once the reader has used the step's control, such as a slider, the run no longer plays the clip.
     let is_over = playback.step().is_some_and(has_ended) && !playback.is_playing() && playback.control_use().is_none();
+    let has_play_button = if playback.is_lesson() {
+        is_watching_lesson && !is_over
+    } else {
+        !playback.mode().is_stage()
+    };
     let play = on_intent.reform(|_| Intent::TogglePlay);
     let (icon, label) = if playback.is_playing() {
         (Icon::Pause, "Pause")
@@ -120,7 +127,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 </p>
             }
             // The timeline has this button, too. A lesson shows only one of them.
-            if is_watching_lesson && !is_over || !playback.is_lesson() && !playback.mode().is_stage() {
+            if has_play_button {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watching_lesson {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)

@@ -67,6 +67,7 @@ fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
     }
 }
 
+/// Renders a button for each of the `values` of a control, with the `chosen` one pressed.
 fn choice(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
     let option = |(index, value): (usize, &ControlValue)| {
         button("", format!("control-choice-{}", index + 1))
@@ -87,7 +88,7 @@ fn choice(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
 /// Renders the field for a record key. While the user types, the picture previews where the key would go. Only sending
 /// a record changes the run.
 fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
-    let key = page.layout.key.clone().unwrap_or_default().0;
+    let (key, _encoding) = page.layout.key.clone().unwrap_or_default();
     let oninput = context.on_change(|page, event: InputEvent| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         page.layout.key = (!typed.is_empty()).then_some((typed, KeyEncoding::Text));

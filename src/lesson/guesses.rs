@@ -20,7 +20,8 @@ pub fn GuessRecorder() -> Html {
     Html::default()
 }
 
-/// Returns the guesses that have a verdict. Empty unless a built-in lesson runs as written.
+/// Returns the user's guesses in the open lesson that are known to be right or wrong. Empty unless the lesson is built
+/// in and the user has not changed its run.
 fn judged(page: &PageState) -> Vec<JudgedGuess> {
     let playback = &page.playback;
     // Only a run that starts from a file or a task has an origin.

@@ -13,7 +13,8 @@ pub const DONE: &str = "partitura.done";
 /// The storage key for the link and the question of the open lesson, which are separated by a space.
 const OPEN: &str = "partitura.open";
 
-/// Remembers each step of a built-in lesson that the page shows.
+/// Stores the open step of a built-in lesson, so that the user can continue there. At the last step, marks the lesson
+/// as finished, unless its question is still open.
 #[hook]
 pub fn use_progress() {
     let context = use_run(Pace::Still);
@@ -30,7 +31,7 @@ pub fn use_progress() {
     let scenario = playback.run().scenario().clone();
     // Any other learning path leads back to its own page, and so would have no next lesson to continue with.
     let path = layout.path.filter(|path| *path == PathId::Interview);
-    // `subjects` goes up when another run is opened, so the same step of another lesson is stored too.
+    // The counter rises when another run is opened, so the same step of another lesson is stored too.
     use_effect_with((page.counts.focus_changes, step), move |(_, step)| match *step {
         Some((step, is_asking)) if !is_asking && step + 1 == scenario.steps.len() => finish(&scenario.id, path),
         Some((step, _)) => {

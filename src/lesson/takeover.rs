@@ -15,21 +15,22 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub fn Takeover() -> Html {
     let context = use_run(Pace::Controls);
-    let is_taken = use_state(|| false);
+    let has_repeated_actions = use_state(|| false);
     let is_seeking = context.read().playback.is_seeking();
-    use_effect_with((*is_taken, is_seeking), move |_| {
+    use_effect_with((*has_repeated_actions, is_seeking), move |_| {
         let Some(article) = article::element() else { return };
         // The first pass repeats the reader's actions in the app. The next ones run after the app has drawn their
         // result.
-        if !*is_taken {
+        if !*has_repeated_actions {
             context.change(|page| follow_reader(page, &article));
-            return is_taken.set(true);
+            return has_repeated_actions.set(true);
         }
         // This attribute hides all of the article but its picture. The reading position is copied once, before that.
         if !article.has_attribute("data-taken") {
             keep_reading_position(&article);
         }
         let page = context.read();
+        // While the run catches up with the lesson, the article's picture stays. Otherwise the article can go.
         if is_seeking && page.playback.is_lesson() && !page.layout.is_presenting {
             let _ = article.set_attribute("data-taken", "");
         } else {
@@ -52,12 +53,13 @@ fn follow_reader(page: &mut PageState, article: &Element) {
         .get_attribute("data-turned-to")
         .and_then(|step| step.parse::<usize>().ok());
     let open = turned_to.map_or(page.playback.step_number(), |step| step.saturating_sub(1));
-    // The open step comes last. The summary follows the last step.
-    let last = open.min(count.saturating_sub(1));
-    for step in (0..count).filter(|step| *step != last).chain([last]) {
+    // The open step is visited last, so that the app ends up there. `open == count` stands for the summary, which is
+    // reached from the final step.
+    let visited_last = open.min(count.saturating_sub(1));
+    for step in (0..count).filter(|step| *step != visited_last).chain([visited_last]) {
         // Visit each step that has a guess, answer it, and skip to the end of its clip.
         let guess = section(step).and_then(|section| guess_in(&section));
-        if step != page.playback.step_number() && (guess.is_some() || step == last) {
+        if step != page.playback.step_number() && (guess.is_some() || step == visited_last) {
             page.execute(Intent::GoToStep(step));
         }
         if let Some(guess) = guess

@@ -96,6 +96,7 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let is_summary = playback.is_at_summary();
     let count = scenario.steps.len();
     let number = playback.step_number();
+    // Only the interview path numbers its lessons.
     let lesson_number = if path == Some(PathId::Interview) {
         interview_position(&scenario.id)
     } else {
@@ -177,6 +178,7 @@ fn score(shown: &LessonTextModel) -> Html {
         if !judged.is_empty() {
             <section class={classes!("verdict", (right == judged.len()).then_some("right"))} data-testid="score">
                 <h3>{ format!("You guessed {right} of {} right.", judged.len()) }</h3>
+                // The practice page repeats only the guesses of built-in lessons.
                 if right < judged.len() && !shown.is_file {
                     <p>
                         <a class="path-position" href="#practice">{ "Try the missed ones again" }</a>
@@ -277,7 +279,7 @@ fn changed(shown: &LessonTextModel) -> Html {
 /// Renders *Back*, and the one button that leads on: through the open step, to the next one, or out of the lesson.
 fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let id = &shown.playback.run().scenario().id;
-    // The story is the first six lessons. A lesson that comes from a file has no successor.
+    // The first six lessons form the story, whose end has a link of its own. A lesson from a file has no successor.
     let ends_story = is_last && !shown.is_file && ends_story(id, shown.path);
     let offers_next_lesson = is_last && !shown.is_file && !ends_story;
     let next = if offers_next_lesson {
@@ -291,6 +293,8 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
     let finish = shown.on_intent.reform(|_| Intent::FinishClip);
 
+    // A step goes from its question through its clip to its result. The button skips to the next of these phases, and
+    // only then leaves the step.
     let forward = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
         button("strong", "show-me").on(show).text("Show me")
@@ -347,8 +351,8 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
 
 /// Renders a text of a lesson, with a tooltip on each term of the glossary.
 pub fn prose(text: &Text, glossary: &Glossary) -> Html {
-    // A line can break after a term, as after any button. So a punctuation mark that follows is kept in one span with
-    // it.
+    // A line can break after a term, as after any button. So a punctuation mark that follows a term moves into one span
+    // with it. This returns the mark after the span at `index`, or an empty string.
     let mark_after = |index: usize| match (&text.0[index], text.0.get(index + 1)) {
         (Span::Term { .. }, Some(Span::Text(content))) if content.starts_with(['.', ',', ':', ';', '?']) => {
             &content[..1]
@@ -356,6 +360,7 @@ pub fn prose(text: &Text, glossary: &Glossary) -> Html {
         _ => "",
     };
     let part = |(index, part): (usize, &Span)| match (part, mark_after(index)) {
+        // The text loses the mark that has moved to the term before it.
         (Span::Text(content), _) if index > 0 => html! { content[mark_after(index - 1).len()..].to_owned() },
         (_, "") => span(part, glossary),
         (_, mark) => html! { <span class="tied">{ span(part, glossary) }{ mark.to_owned() }</span> },
@@ -373,6 +378,7 @@ fn unbroken(title: &str) -> String {
     joined.collect()
 }
 
+/// Renders one span of a lesson's text. A term that is in the glossary gets a tooltip with its meaning.
 fn span(span: &Span, glossary: &Glossary) -> Html {
     match span {
         Span::Text(content) => html! { content.clone() },
@@ -406,6 +412,7 @@ pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     }
 }
 
+/// Renders a step's question, with a numbered button for each choice or a form for a number.
 pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<GivenAnswer>) -> Html {
     html! {
         <>
@@ -442,6 +449,7 @@ fn number_form(unit: &str, on_answer: &Callback<GivenAnswer>) -> Html {
     }
 }
 
+/// Renders the input for a guess that is a whole number, followed by its unit.
 pub fn number_field(unit: &str) -> Html {
     html! {
         <>

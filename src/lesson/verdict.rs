@@ -8,8 +8,9 @@ use yew::{Html, classes, html};
 const NO_SOLUTION: &str = "You changed the run, so none of the answers is right.";
 
 /// Renders the right answer. With `has_reply`, also says why the guessed choice is wrong, or else why the answer is
-/// right. `role` is its ARIA role.
+/// right. `role` is the section's ARIA role.
 pub fn view(verdict: &Verdict, has_reply: bool, role: Option<&'static str>, glossary: &Glossary) -> Html {
+    // `None` means that the user has not guessed, or that no answer is right in this run.
     let class = match verdict.right {
         Some(true) => "right",
         Some(false) => "wrong",

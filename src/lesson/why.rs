@@ -6,6 +6,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::{Html, html};
 
+/// Renders the collapsed *Why?* section of a step: its `paragraphs`, the evidence that the lesson rests on, and the
+/// lesson's results on real Kafka, if they were recorded.
 pub(super) fn view(paragraphs: &[Text], scenario: &Scenario) -> Html {
     let glossary = &scenario.glossary;
     let line = |basis: &Basis| {
@@ -36,6 +38,7 @@ fn recorded(scenario: &Scenario) -> Option<Rc<RecordedLesson>> {
     })
 }
 
+/// Renders a table that compares the lesson's simulated results with those recorded on real Kafka.
 fn results(recorded: &RecordedLesson) -> Html {
     html! {
         <table class="recorded" data-testid="recorded">

@@ -30,8 +30,8 @@ pub fn LiveBar() -> Html {
     let server = use_store_value::<ServerState>();
     let page = context.read();
     let playback = &page.playback;
-    // The feed is the server's journal, which the page replays. It is known up to its horizon, and may disagree with
-    // the replay.
+    // The feed is the journal of the server's inputs, which the page replays. Its horizon is the time up to which it
+    // has arrived. A disagreement says how the replay differs from the server's run.
     let feed = page.playback.run().feed();
     if feed.is_none() && !address::is_live() {
         return Html::default();
@@ -54,9 +54,9 @@ pub fn LiveBar() -> Html {
     } else {
         None
     };
-    // A picture that lags the server cannot know yet whether there is a topic.
+    // Waits for the first topic. A picture that lags the server cannot know yet whether there is one.
     let is_waiting = feed.is_some() && behind_us <= MAX_LIVE_LAG_US && awaits_picture(&page);
-    let undrawn = if feed.is_some() {
+    let undrawn_topics = if feed.is_some() {
         playback.run().world().undrawn_topics()
     } else {
         0
@@ -71,9 +71,9 @@ pub fn LiveBar() -> Html {
             >
                 <b role="status">{ title }</b>
                 <span>{ message }</span>
-                if undrawn > 0 {
+                if undrawn_topics > 0 {
                     <b title="The picture has room for 12 topics and 128 partitions. The result counts them all.">
-                        { format!("No room to draw {}.", counted(undrawn as u64, "more topic")) }
+                        { format!("No room to draw {}.", counted(undrawn_topics as u64, "more topic")) }
                     </b>
                 }
                 if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }

@@ -38,12 +38,14 @@ pub fn Connection() -> Html {
     Html::default()
 }
 
+/// Sends the user's actions to the server and polls its journal, until the future is dropped. A failure is shown, and
+/// the poll is retried.
 async fn follow(context: RunContext) {
     let state = context.dispatch::<ServerState>();
     state.set(ServerState::default());
     let mut follower = JournalFollower::default();
     loop {
-        // Sends the user's actions to the server. With `None`, taking them redraws nothing.
+        // Takes the queued actions out of the page's state. `None` says that no part of the page needs a redraw.
         for action in context.advance(|page| (page.playback.take_outgoing(), None)) {
             if let Err(why) = server::act(action).await {
                 context.change(|page| page.say(why));
@@ -77,6 +79,7 @@ impl JournalFollower {
         if has_failed && self.run.is_some() && self.is_of_another_run(&self.fetch(0).await?) {
             self.start_again(context);
         }
+        // A journal that could not be applied stays stopped until the server begins another run.
         if let Some(why) = &self.stopped {
             return Err(why.clone());
         }
@@ -96,7 +99,8 @@ impl JournalFollower {
         if let Some(why) = &self.stopped {
             return Err(why.clone());
         }
-        // While the server has more of the journal, the next chunk is fetched at once.
+        // While the server has more of the journal, the next chunk is fetched at once. Only a chunk that reaches the
+        // journal's end has `complete_until_us`.
         let is_at_end = chunk.complete_until_us.is_some() || chunk.bytes.is_empty();
         Ok(if is_at_end { POLL_INTERVAL_MS } else { 0 })
     }

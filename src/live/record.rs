@@ -34,6 +34,7 @@ struct ContentProps {
     location: RealRecordLocation,
 }
 
+/// Fetches the record at `location` from the server, and shows its key, value and headers.
 #[partitura_component::component]
 fn Content(&ContentProps { location }: &ContentProps) -> Html {
     let answer = use_state(|| None::<Result<Record, String>>);

@@ -25,6 +25,7 @@ pub fn is_needed(playback: &Playback, pointed: &Highlights) -> bool {
     !playback.is_lesson() || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
 
+/// The panel right of the picture, with the tabs that apply to the run.
 #[partitura_component::component]
 pub fn Panel() -> Html {
     let context = use_run(Pace::Still);
@@ -33,13 +34,15 @@ pub fn Panel() -> Html {
     let tabs = tabs_of(page.panel_run());
     if page.layout.is_panel_folded {
         // The folded panel is one button, labelled with the name of its first tab.
+        let title = tabs[0].row();
         let unfold = button("ghost", "fold-panel").title("Open the panel").folded();
         return html! {
             <aside class="panel right rail" aria-label="Panel, closed">
-                { unfold.on(fold(false)).html(html! { <>{ icon_svg(Icon::FoldLeft) }<span>{ tabs[0].row() }</span></> }) }
+                { unfold.on(fold(false)).html(html! { <>{ icon_svg(Icon::FoldLeft) }<span>{ title }</span></> }) }
             </aside>
         };
     }
+    // A run with real clients lacks some tabs, so the chosen one may not exist.
     let open = if tabs.contains(&page.layout.tab) {
         page.layout.tab
     } else {
@@ -49,6 +52,7 @@ pub fn Panel() -> Html {
         PanelTab::Settings => html! { <settings::SettingsPanel /> },
         PanelTab::Read => html! { <read::ReadPanel /> },
         PanelTab::Events => html! { <events::EventsPanel /> },
+        // Real clients have a result of their own. The usual one follows if there are simulated producers too.
         PanelTab::Result if page.playback.run().is_live() => html! {
             <div class="verdict-stack">
                 <verdict::VerdictPanel />

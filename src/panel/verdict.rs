@@ -11,6 +11,8 @@ use partitura_format::counted;
 use partitura_scene::panel::verdict::{Verdict, VerdictLine, VerdictRecord};
 use yew::prelude::*;
 
+/// Shows what has become of the records of real clients: their counts, a summary of each client, and the records that
+/// were lost or duplicated.
 #[partitura_component::component]
 pub(super) fn VerdictPanel() -> Html {
     let context = use_run(Pace::Panel);
@@ -43,20 +45,21 @@ fn row(line: &VerdictLine) -> TableRow {
     ])
 }
 
+/// Renders a table with the number of lost and duplicated records in each topic of real clients.
 fn topics(topics: &[ExternalTopicReport]) -> Html {
     if topics.is_empty() {
         return Html::default();
     }
-    let row = |own: &ExternalTopicReport| {
+    let row = |report: &ExternalTopicReport| {
         let fault = |count| {
             TableCell::count(count)
                 .class("plain")
                 .class((count > 0).then_some("bad"))
         };
         TableRow::new([
-            TableCell::heading(own.topic.clone()),
-            fault(own.metrics.outcomes.lost),
-            fault(own.metrics.outcomes.stored_twice),
+            TableCell::heading(report.topic.clone()),
+            fault(report.metrics.outcomes.lost),
+            fault(report.metrics.outcomes.stored_twice),
         ])
     };
     let rows: Vec<_> = topics.iter().map(row).collect();

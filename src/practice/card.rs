@@ -27,6 +27,7 @@ pub struct QuestionCardProps {
     pub in_round: bool,
 }
 
+/// A flashcard: an interview question with a countdown, and its model answer once that is revealed.
 #[partitura_component::component]
 pub fn QuestionCard(props: &QuestionCardProps) -> Html {
     let QuestionCardProps { progress, id, .. } = props;
@@ -35,6 +36,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
     let Some((question, subject)) = progress.bank.find(id).zip(progress.bank.subject_of(id)) else {
         return Html::default();
     };
+    // The time allowed for each question. 0 means no timer.
     let seconds = progress.memory.options.seconds;
     let on_tick = send(props, |id, ms| ProgressMsg::Think { id, ms });
     html! {
@@ -53,6 +55,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
                 { next_button(props, subject, question, &card) }
             } else {
                 <h1 ref={focused_heading} tabindex="-1">{ prose(&question.question) }</h1>
+                // Only a true-or-false question has `is_true`.
                 if question.is_true.is_some() {
                     { guesses(props) }
                 } else {
@@ -81,6 +84,7 @@ fn position(props: &QuestionCardProps, subject: &QuestionSubject) -> String {
     number.map_or("Second try".to_owned(), |number| format!("Question {number} of {size}"))
 }
 
+/// Renders the field for the user's own answer to an open question, and the button that reveals the model answer.
 fn notes(props: &QuestionCardProps, card: &OpenCard) -> Html {
     let oninput = send(props, |id, event: InputEvent| {
         let notes = event.target_unchecked_into::<HtmlTextAreaElement>().value();
@@ -100,6 +104,7 @@ fn notes(props: &QuestionCardProps, card: &OpenCard) -> Html {
     }
 }
 
+/// Renders the two buttons that answer a true-or-false question.
 fn guesses(props: &QuestionCardProps) -> Html {
     let guess = |is_true: bool| {
         let send = send(props, |id, is_true| ProgressMsg::Guess { id, is_true });
@@ -131,6 +136,8 @@ fn answer_title(question: &InterviewQuestion, card: &OpenCard) -> String {
     format!("{verdict}: it is {truth}")
 }
 
+/// Renders the user's notes, the model answer, and a link to the run that proves it. The answer to an open question is
+/// a list of points to tick off. `heading` is bound to the answer's heading, which gets the focus.
 fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &OpenCard, heading: NodeRef) -> Html {
     let show = PracticeAddress::Show(Proof {
         id: question.id.clone(),
@@ -166,6 +173,8 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
     }
 }
 
+/// Renders the button that records whether the user knew the answer, and moves on: to the next question of the round,
+/// or else of the subject.
 fn next_button(
     props: &QuestionCardProps,
     subject: &QuestionSubject,

@@ -25,6 +25,8 @@ pub struct HomeProps {
     pub notice: Html,
 }
 
+/// The start page of the flashcards: the options for a round, and all questions by subject. The store remembers which
+/// subjects are expanded.
 #[partitura_component::component]
 pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
     let heading = use_first_focus(());
@@ -65,6 +67,7 @@ pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
     }
 }
 
+/// Renders the drop-down lists that choose the level, subject, size and time limit of the next round.
 fn round_options(progress: &ProgressHandle) -> Html {
     fn choose<T: 'static>(progress: &ProgressHandle, set: fn(&mut RoundOptions, T)) -> Callback<T> {
         let progress = progress.clone();
@@ -112,6 +115,7 @@ fn round_options(progress: &ProgressHandle) -> Html {
     }
 }
 
+/// Renders the buttons that start a round of flashcards, and the link that continues an unfinished one.
 fn round_buttons(progress: &ProgressHandle) -> Html {
     let is_in_round = progress.memory.round().is_some_and(|round| round.current().is_some());
     let size = progress.memory.options.round_size(&progress.bank);

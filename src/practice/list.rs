@@ -4,6 +4,7 @@ use super::parts::prose;
 use partitura_lesson::practice::{InterviewQuestion, PracticeMemory, PracticePage, QuestionStatus};
 use yew::prelude::*;
 
+/// Renders a link to each question, with its level and whether the user knew or missed it.
 pub fn question_list<'q>(questions: impl Iterator<Item = &'q InterviewQuestion>, memory: &PracticeMemory) -> Html {
     let row = |question: &InterviewQuestion| {
         let (status, mark) = match memory.status(&question.id) {

@@ -10,6 +10,7 @@ use yewdux::use_store_value;
 /// are answered.
 const MAX: usize = 3;
 
+/// Links to the first few lesson steps at which the user guessed wrong, and which are due to be asked again.
 #[partitura_component::component]
 pub fn MissedGuesses() -> Html {
     let kept = use_store_value::<Kept<JudgedGuesses>>();

@@ -38,11 +38,11 @@ pub fn Practice() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
     let address = page.layout.practice();
+    // A proof is the run that shows the answer to a question.
     let proof = page.proof.open();
-    match (
-        use_loaded(address.is_some() || proof.is_some(), library::questions),
-        address,
-    ) {
+    let needs_questions = address.is_some() || proof.is_some();
+    let questions = use_loaded(needs_questions, library::questions);
+    match (questions, address) {
         (Loaded::Ready(bank), _) => html! {
             <>
                 <PracticePages bank={bank.clone()} address={address.cloned()} />
@@ -81,6 +81,7 @@ struct PracticePagesProps {
 fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> Html {
     let progress = use_progress(bank);
     let context = use_run(Pace::Still);
+    // A *Show me* address opens the run that proves the answer to a question.
     let wanted_run = match address {
         Some(PracticeAddress::Show(proof)) => OpenedProof::new(proof.clone(), bank),
         _ => None,
@@ -107,6 +108,8 @@ fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> H
     }
 }
 
+/// Renders the practice page at `address`. For an unknown question, or a round that was never started, that is the
+/// start page of the flashcards. The cheat sheet only leaves an unknown question unmarked.
 fn page(address: &PracticeAddress, progress: ProgressHandle) -> Html {
     let unknown = address.question_id().filter(|id| progress.bank.find(id).is_none());
     let notice = html! {

@@ -14,6 +14,7 @@ pub struct PointsProps {
     pub on_change: Callback<MadePoints>,
 }
 
+/// The three points of a model answer, each with a checkbox. `made` says which of them the user's own answer has made.
 #[partitura_component::component]
 pub fn Points(
     PointsProps {

@@ -70,8 +70,10 @@ pub enum ProgressMsg {
 impl Reducible for PracticeProgress {
     type Action = ProgressMsg;
 
+    /// Applies `msg` to the user's progress, and saves that in the browser's storage.
     fn reduce(mut self: Rc<Self>, msg: ProgressMsg) -> Rc<Self> {
-        // Only user actions are persisted. Otherwise an idle tab would overwrite the round of an active one.
+        // Only user actions are saved, and not a tick of the timer (`Think`) or the answers of another tab. Otherwise
+        // an idle tab would overwrite the round of an active one.
         let is_stored = !matches!(msg, ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers);
         let Self { bank, memory } = Rc::make_mut(&mut self);
         match msg {

@@ -41,6 +41,7 @@ async fn load(file: &File) -> Result<(), &'static str> {
     Ok(())
 }
 
+/// The buttons that save the browser's stored progress as a file, and load it from one. Hidden if storage is blocked.
 #[partitura_component::component]
 pub fn ProgressFile() -> Html {
     let refusal = use_state(|| None::<String>);

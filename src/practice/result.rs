@@ -14,6 +14,7 @@ pub struct RoundResultProps {
     pub round: Round,
 }
 
+/// The result of a round of flashcards: which questions the user knew or missed, and the buttons for another round.
 #[partitura_component::component]
 pub fn RoundResult(RoundResultProps { progress, round }: &RoundResultProps) -> Html {
     let heading = use_first_focus(());

@@ -40,6 +40,7 @@ pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
     node
 }
 
+/// A button, or a link if it has an `href`, that shows its keyboard shortcut and is clicked by it.
 #[partitura_component::component]
 pub fn ShortcutButton(props: &ShortcutProps) -> Html {
     let node = use_shortcut(props.shortcut);

@@ -24,6 +24,7 @@ pub(super) struct SearchFieldProps {
     pub on_leave: Callback<()>,
 }
 
+/// The search field with its results. `kept.coverage` says how many of the searchable texts are indexed so far.
 #[partitura_component::component]
 pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     let (kept, dispatch) = use_store::<KeptIndex>();
@@ -88,6 +89,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
                     if !found.hits.is_empty() {
                         { results::groups(&found, &props.on_leave) }
                     } else if matches!(kept.coverage, Coverage::Partial | Coverage::Complete) {
+                        // That nothing matches is known only once the loading has ended.
                         { results::nothing(&suggest, &props.on_leave) }
                     }
                 </div>
@@ -108,12 +110,14 @@ fn press(container: &Element, event: &KeyboardEvent, set_query: &Callback<String
     let Some(current) = stops.iter().position(|stop| focused.as_ref() == Some(stop.as_ref())) else {
         return;
     };
+    // While an input method composes a character, the keys belong to it.
     if event.is_composing() {
         return;
     }
     match event.key().as_str() {
         "ArrowDown" => _ = stops[(current + 1) % stops.len()].focus(),
         "ArrowUp" => _ = stops[current.saturating_sub(1)].focus(),
+        // Enter in the field opens the first result.
         "Enter" if current == 0 && stops.len() > 1 => stops[1].click(),
         // Escape closes a dialog at once, instead of first clearing the field.
         "Escape" => match container.closest("dialog") {

@@ -35,6 +35,8 @@ impl PartialEq for KeptIndex {
 
 /// Fetches and indexes the searchable texts, unless they are loaded or loading.
 pub(super) fn load(dispatch: &Dispatch<KeptIndex>) {
+    // Until the texts arrive, the index has only the built-in lesson list and glossary, or what an earlier, partly
+    // failed load has brought.
     let index = match dispatch.get().coverage {
         Coverage::Nothing => Rc::new(SearchIndex::new(&SearchTexts::default())),
         Coverage::Partial => dispatch.get().index.clone(),

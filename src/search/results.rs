@@ -22,6 +22,7 @@ pub(super) fn status(found: &SearchResults, query: &str, coverage: Coverage) -> 
     }
 }
 
+/// Renders the search results, with a heading for each kind. The hits of one kind are adjacent.
 pub(super) fn groups(found: &SearchResults, on_leave: &Callback<()>) -> Html {
     let row = |hit: &Hit| {
         html! {

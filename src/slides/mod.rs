@@ -71,12 +71,13 @@ pub fn toggle(context: &RunContext) {
 /// Moves forward or back through the lesson, for the two keys of a presentation remote.
 pub fn turn(context: &RunContext, is_forward: bool) {
     let dispatch = context.dispatch::<SlidesState>();
-    // A beat is the phase of a step: its clip, its takeaway, or the summary. It is stored with the number of intents so
-    // far, so that the next intent resets it.
+    // A beat is the phase of a step: its clip, its takeaway (`Point`), or the summary. It is stored with the number of
+    // intents so far, so that the next intent resets it.
     let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
     let page = context.read();
     let beat = dispatch.get().beat(&page);
-    // In the ready-made class, turning past either end of a lesson opens the neighbouring part.
+    // The ready-made class is a series of parts, and this is the open one, if any. Turning past either end of its
+    // lesson opens the neighbouring part.
     let part = class_part(&page);
     let is_first_step = page.playback.step_number() == 0;
     let next = match is_forward {
@@ -96,7 +97,8 @@ pub fn turn(context: &RunContext, is_forward: bool) {
             context.change(|page| {
                 // The answer is only revealed if the clip is playing when it reaches its end.
                 page.play();
-                page.playback.go_to(end_us, true);
+                let keeps_playing = true;
+                page.playback.go_to(end_us, keeps_playing);
             });
             show(Beat::Point);
         }

@@ -27,6 +27,7 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
 /// Renders the slide's caption: the outcome of using the step's control, the button that the step waits for, or else
 /// the run's headline.
 pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Msg>) -> Html {
+    // If the user has sent a record with their own key, the headline says where it went, and takes precedence.
     if let Some(outcome) = control::outcome(playback)
         && playback.own_record().is_none()
     {
@@ -66,6 +67,7 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     let verdict = step.ask.as_ref().and_then(|ask| playback.guess()?.verdict(ask));
     // With the reply, a verdict also says why the guess is right or wrong.
     let has_reply = true;
+    // The beat is the phase of the step: `Point` is its takeaway after the clip, and `Remember` the lesson's summary.
     let (class, content) = match (open_question(playback), beat, verdict) {
         (Some(ask), ..) => {
             let on_answer = on.reform(|given| Msg::Intent(Intent::Answer(given)));
@@ -85,6 +87,7 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
             crate::lesson::verdict::view(&verdict, has_reply, Some("status"), glossary),
         ),
         (_, Beat::Point, None) if !playback.is_playing() => {
+            // The takeaway is the step's sentence for an interview, or else its first paragraph.
             let point = step.say.as_ref().or(step.paragraphs.first());
             ("slide-point", point.map(paragraph).unwrap_or_default())
         }
@@ -103,7 +106,8 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             .icon(icon)
     };
     let position = if playback.is_lesson() && playback.step().is_some() {
-        // A step has no title while that would give its answer away.
+        // It is the user's turn once they have used the step's control, such as a slider. A step has no title while
+        // that would give its answer away.
         let title = match playback.control_use() {
             Some(_) => "Your turn",
             None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),

@@ -21,6 +21,8 @@ use partitura_scene::slides::number;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
+/// The page in *Present* mode or embedded: the picture of each run below its caption and metric, then the lesson's text
+/// and the controls.
 #[partitura_component::component]
 pub fn Slide() -> Html {
     let context = use_run(Pace::Controls);
@@ -30,15 +32,17 @@ pub fn Slide() -> Html {
     let contrast = context.contrast();
     let playback = &page.playback;
     let on = context.callback(update);
-    // The metric that the viewer has chosen. A click turns to the next one, unless the step has fixed it (`true`).
+    // The metric that the viewer has chosen. A click turns to the next one.
     let chosen_metric = |run: &Run| {
         let (name, value) = number::chosen(run, state.turns);
-        parts::number((&name, value), false, &on)
+        let is_fixed = false;
+        parts::number((&name, value), is_fixed, &on)
     };
-    // A run opened from a challenge's verdict shows its own metric.
+    // A test run of a challenge has its own metric, `WatchedMetric`. Unlike a design, it has actions.
     let is_watched = page.is_challenge() && !playback.run().plan().actions.is_empty();
     let lag_matters = ShownDetails::from_playback(playback).has(Detail::Lag) && !is_watched;
     let one_run = |(side, run): (Side, &Run)| {
+        // `contrast` is set if two runs are compared.
         let head = match &contrast {
             Some(contrast) => html! {
                 <>
@@ -50,6 +54,7 @@ pub fn Slide() -> Html {
                 <>
                     { parts::caption(playback, &shown.symptoms, &on) }
                     if let Some(metric) = playback.metric() {
+                        // The step's own metric is fixed, so a click does not change it.
                         { parts::number(metric, true, &on) }
                     } else if lag_matters {
                         { chosen_metric(run) }
@@ -90,12 +95,12 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
     }
     // Link to the same moment of the run, without `?embed`.
     // Until the viewer changes something, the address still describes the run.
-    let moved = if page.is_touched {
+    let changed_link = if page.is_touched {
         page.link().to_fragment().ok()
     } else {
         None
     };
-    let fragment = moved.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
+    let fragment = changed_link.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
     let href = home() + &fragment;
     html! { <a class="ghost whole-run" {href} target="_blank" rel="noopener">{ "Open the whole run" }</a> }
 }

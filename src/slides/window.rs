@@ -55,6 +55,7 @@ fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) ->
         moved.set(mouse.map(|mouse| (mouse.client_x(), mouse.client_y())));
     };
     let on_out = move |event: &Event| {
+        // Without an element that it enters, the pointer has left the window.
         if event.dyn_ref().and_then(MouseEvent::related_target).is_none() {
             left.set(None);
         }

@@ -13,6 +13,8 @@ use partitura_run::preset::Preset;
 use partitura_scene::lesson::live;
 use yew::prelude::*;
 
+/// The animated picture on the start page, with its buttons and caption. It takes over from the static picture, and
+/// starts over when nobody has pressed a button for a while.
 #[partitura_component::component]
 pub(super) fn Live() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
@@ -20,7 +22,7 @@ pub(super) fn Live() -> Html {
     let size = use_size(container.clone());
     let page = context.read();
     let playback = &page.playback;
-    // The still picture stays until the run has reached its moment.
+    // The static picture stays until the run's first seek has ended. Without a size, nothing is drawn here.
     let has_begun = use_mut_ref(|| false);
     *has_begun.borrow_mut() |= !playback.is_seeking();
     let size = if *has_begun.borrow() { size } else { None };
@@ -48,6 +50,7 @@ pub(super) fn Live() -> Html {
         }
     });
 
+    // Only one of the buttons can be pressed at a time.
     let next = live::next_button(playback.run());
     let preset_button = |preset: Preset| {
         let press = context.on_change(move |page, _| live::press(&mut page.playback, preset, prefers_reduced_motion()));

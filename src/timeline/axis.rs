@@ -98,6 +98,8 @@ impl Component for Axis {
         }
     }
 
+    /// Renders the timeline: the curves, the event markers, the playhead and the lesson's steps. The `plain` timeline
+    /// below a lesson has no markers or tools.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let shown = &ctx.props().shown;
@@ -120,6 +122,7 @@ impl Component for Axis {
                     <div class="playhead" ref={props.playhead.node.clone()} aria-hidden="true"><i></i></div>
                     { self.steps(props) }
                 </div>
+                // A lane is a branch of the run that the user has left, and can return to.
                 if !props.plain { { lanes::view(&shown.lanes, shown.span_us, &props.on_intent) } }
             </section>
         }
@@ -243,6 +246,8 @@ pub(super) fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
     }
 }
 
+/// Renders an event marker on the timeline. `placed.more` counts the markers that were merged into it for lack of
+/// space. A click on a past event shows its causes.
 fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     let mark = &placed.mark;
     let (icon, word, class) = look_of(mark.kind);
@@ -260,7 +265,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     } else {
         mark.event.map(|event| props.on_why.reform(move |_| event))
     };
-    let cut = placed.label_px.map(|width| format!("max-width: {width:.0}px"));
+    let label_style = placed.label_px.map(|width| format!("max-width: {width:.0}px"));
     let planned = if planned { "planned" } else { "" };
     html! {
         <li
@@ -269,7 +274,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
         >
             <button type="button" {title} disabled={onclick.is_none()} {onclick}>
                 <i>{ icon_svg(icon) }</i>
-                <span class={(!placed.labelled).then_some("visually-hidden")} style={cut}>{ &mark.label }</span>
+                <span class={(!placed.labelled).then_some("visually-hidden")} style={label_style}>{ &mark.label }</span>
             </button>
             if placed.more > 0 {
                 <b class="mono" title={counted(placed.more as u64, "more event")}>{ format!("+{}", placed.more) }</b>
@@ -312,15 +317,20 @@ fn draw(canvas: &HtmlCanvasElement, inks: &mut ThemeColours, width: f64, curves:
         return;
     }
     inks.follow_theme();
-    clear(&context, (width, HEIGHT), 1.0);
+    let zoom = 1.0;
+    clear(&context, (width, HEIGHT), zoom);
+    let lag_line_px = 1.5;
+    let throughput_line_px = 1.0;
     let pen = Pen { context, inks, width };
     pen.area(&curves.throughput);
-    pen.line(&curves.lag, &pen.inks.lag, 1.5);
+    pen.line(&curves.lag, &pen.inks.lag, lag_line_px);
     if let Some(beside) = beside {
-        let dashes = Array::of2(&JsValue::from_f64(4.0), &JsValue::from_f64(3.0));
+        let dash_px = 4.0;
+        let gap_px = 3.0;
+        let dashes = Array::of2(&JsValue::from_f64(dash_px), &JsValue::from_f64(gap_px));
         let _ = pen.context.set_line_dash(&dashes);
-        pen.line(&beside.throughput, &pen.inks.area, 1.0);
-        pen.line(&beside.lag, &pen.inks.lag, 1.5);
+        pen.line(&beside.throughput, &pen.inks.area, throughput_line_px);
+        pen.line(&beside.lag, &pen.inks.lag, lag_line_px);
         let _ = pen.context.set_line_dash(&Array::new());
     }
 }
@@ -334,15 +344,20 @@ struct Pen<'a> {
 impl Pen<'_> {
     /// Draws the throughput curve and shades the area below it. The x of a point is a share of the width.
     fn area(&self, points: &[(f64, f64)]) {
-        let Some(last) = points.last() else { return };
+        let Some(&(last_x, _)) = points.last() else {
+            return;
+        };
         let c = &self.context;
+        // The faint area between the curve and the bottom edge.
         c.begin_path();
         c.move_to(0.0, HEIGHT);
         self.through(points);
-        c.line_to(last.0 * self.width, HEIGHT);
+        c.line_to(last_x * self.width, HEIGHT);
         c.set_fill_style_str(&self.inks.area);
         c.set_global_alpha(0.22);
         c.fill();
+
+        // The curve itself, a little stronger.
         c.begin_path();
         self.through(points);
         c.set_stroke_style_str(&self.inks.area);

@@ -9,6 +9,8 @@ use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::percent;
 use yew::{Callback, Html, html};
 
+/// Renders the branches of the run that the user has left. Each is a line along the time axis, with a dot for each
+/// event and a button that returns to it. `span` is the length of the axis.
 pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {
         let title = format!("{}: {}", clock_ms(mark.at_us), mark.label);

@@ -20,6 +20,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 
+/// The timeline below the picture. In a lesson, it is reduced to the steps and a play button.
 #[partitura_component::component]
 pub fn Timeline() -> Html {
     let context = use_run(Pace::Controls);

@@ -7,9 +7,11 @@ use partitura_scene::timeline::layout::percent;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+/// The slider on the timeline that seeks in the run. Its value is a percentage of the timeline's length.
 #[partitura_component::component]
 pub(super) fn Scrubber() -> Html {
-    // The arrow keys start from the slider's value. Without the focus, only a screen reader uses it.
+    // The arrow keys start from the slider's value, so it is updated often while it has the focus. Otherwise only a
+    // screen reader uses the value, and a slow pace is enough.
     let has_focus = use_state_eq(|| false);
     let context = use_run(if *has_focus { Pace::Controls } else { Pace::ScreenReader });
     let on_focus = Callback::from(move |is_focused| has_focus.set(is_focused));
@@ -21,7 +23,7 @@ pub(super) fn Scrubber() -> Html {
     let on_input = on_intent.reform(|event: InputEvent| {
         Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)
     });
-    // iOS starts a drag only on the thumb, which is one pixel wide here.
+    // iOS starts a drag only on the thumb, which is one pixel wide here. So a touch anywhere on the track seeks too.
     let on_touch = on_intent.filter_reform(|event: PointerEvent| {
         if event.pointer_type() != "touch" {
             return None;

@@ -13,6 +13,7 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
     let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
     let revert = |direction: UndoDirection| revert_button(direction, changes[direction as usize].as_deref(), on_intent);
+    // A landmark is a kind of event. Its row has buttons that go to the previous and the next such event.
     let landmark = |landmark: Landmark| {
         let name = landmark.row();
         let go = |direction: &'static str, intent| {

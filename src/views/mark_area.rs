@@ -31,6 +31,7 @@ struct MarkAreaProps {
     style: Option<AttrValue>,
 }
 
+/// The highlight over one element of a picture. Scrolls itself into view when the step or its position changes.
 #[partitura_component::component]
 fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     let step = use_run(Pace::Panel).read().playback.step_number();

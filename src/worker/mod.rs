@@ -59,7 +59,7 @@ impl JobWorker {
             file_bytes("worker/partitura-worker_bg.wasm"),
         )
         .await;
-        // Some hosts respond with an HTML page if a file is missing.
+        // Some hosts respond with an HTML page if a file is missing, so the wasm's magic number is checked.
         let (glue, wasm) = glue
             .zip(wasm.filter(|wasm| wasm.starts_with(b"\0asm")))
             .ok_or(MISSING)?;
@@ -73,6 +73,7 @@ impl JobWorker {
         let bridge = JobActor::spawner()
             .callback(move |message| _ = sender.send_now(message))
             .spawn_with_loader(&loader);
+        // The worker must report that it has started before the time limit.
         match select(messages.next(), TimeoutFuture::new(START_LIMIT_MS)).await {
             Either::Left((Some(WorkerMessage::Started), _)) => Ok(Self { bridge, messages }),
             _ => Err(STOPPED.to_owned()),

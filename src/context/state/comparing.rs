@@ -41,7 +41,8 @@ impl RunContext {
 }
 
 impl PageState {
-    /// Starts a comparison with the run of `plan`, or with a copy of this run if it is `None`.
+    /// Starts a comparison. `plan` is the second run, which tries a suggested change (a trial). With `None`, the second
+    /// run is a copy of this one.
     fn compare(&mut self, plan: Option<Plan>) {
         // This invalidates what was kept for the single run, such as the first result of a trial.
         self.counts.versions += 1;
@@ -60,6 +61,7 @@ impl PageState {
         if !is_trial {
             self.layout.is_panel_folded = false;
         }
+        // Two pictures need the space, unless the window is wide.
         self.layout.is_text_folded |= is_narrower(WIDE_PX);
     }
 

@@ -50,8 +50,8 @@ impl PageState {
     }
 
     /// Lays out the page for a run that proves a practice answer. A link to a step plays it without asking for a guess.
-    /// A link to a point in time shows the metrics, and hides the lesson's text, which is about another moment.
-    /// `names_view` is whether the link chooses a view. Then, or in a comparison, the panel stays folded.
+    /// A link to a point in time (`is_moment`) hides the lesson's text, which is about another moment, and opens the
+    /// panel with the metrics. The panel stays folded in a comparison, or if the link chooses a view (`names_view`).
     fn show_proof(&mut self, is_moment: bool, names_view: bool) {
         if is_moment {
             self.layout.is_text_folded = true;
@@ -85,7 +85,7 @@ impl PageState {
                 Target::Key(key) => Some(*key),
                 _ => None,
             });
-            // Only the first subjects have their own list of records.
+            // Processed records are kept only for the first few keys, so *Read* cannot be narrowed to another one.
             let key = key.filter(|key| key.index() < ProcessedRecords::SUBJECTS);
             // The counter makes a repeated request for the same key count as a new one.
             let (_, requests) = layout.read_key;

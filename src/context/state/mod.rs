@@ -53,7 +53,9 @@ pub struct ChangeCounts {
 impl PageState {
     /// Executes an intent on the playback, and updates the layout of the page to match.
     pub fn execute(&mut self, intent: Intent) {
-        // *Next* first plays a waiting clip, and then reveals its result. Slides have their own stages for that.
+        // *Next* leaves a step only when it is finished. Before that, it plays a clip that waits for its button, skips
+        // to the clip's result, or goes on to the next attempt after a wrong answer. Slides reveal the result by
+        // themselves.
         let owes_result = self.playback.awaits_result() && !self.layout.is_presenting;
         let intent = match intent {
             Intent::NextStep if self.playback.awaited_button().is_some() => Intent::PlayClip,
@@ -70,6 +72,7 @@ impl PageState {
         );
         self.counts.intents += 1;
 
+        // Classify the intent and note the current state, because `execute` consumes the one and changes the other.
         let is_change = matches!(
             intent,
             Intent::Act(_)
@@ -107,6 +110,7 @@ impl PageState {
             self.playback.execute(Intent::FinishClip);
         }
         if switches_version {
+            // The run was replaced by another version of it, which invalidates what components have kept.
             self.counts.versions += 1;
             // Undo and redo can lead to a changed run, too.
             if self.playback.has_left_lesson() || self.playback.is_comparing() {
@@ -130,6 +134,7 @@ impl PageState {
             self.follow_step();
             self.follow_to_view();
         }
+        // On the stage, open the view that shows the last action.
         if self.playback.stage_view() != stage_view_before {
             self.follow_last_action();
         }
@@ -238,6 +243,7 @@ impl PageState {
         LinkedPage {
             origin: self.origin.clone(),
             view_id: Some(layout.view),
+            // A link stores the key and the record only for the views that use them.
             key: match layout.view {
                 ViewId::Keys | ViewId::Flow => key,
                 _ => String::new(),

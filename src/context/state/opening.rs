@@ -30,6 +30,7 @@ impl PageState {
         };
         let is_embedded = address::is_embedded();
         let mut page = Self {
+            // Without a run from the link, the page gets the run of the start page.
             playback: opened.playback.unwrap_or_else(address::live),
             origin: opened.link_state.origin.clone(),
             layout: PageLayout {
@@ -125,7 +126,7 @@ impl PageState {
 
     /// Puts another run on the screen, and clears what referred to the old one.
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
-        // The old run has collapsed the panel for its own sake, which must not carry over.
+        // If the old run had folded the panel to make room for the design board, restore the default.
         if self.closes_panel() {
             self.layout.is_panel_folded = is_narrower(TWO_PANELS_PX);
         }
@@ -162,7 +163,7 @@ impl PageState {
 
     /// Applies the part of a link that is about the page: its view, its selections and its mode.
     fn go_to(&mut self, link_state: LinkedPage) {
-        // The view that the lesson would open: for the point in time that the link names, or else for its step.
+        // The view to which the lesson leads: for the point in time that the link names, or else for its step.
         let led_view = match link_state.is_moment {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),

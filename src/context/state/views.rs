@@ -20,6 +20,7 @@ impl RunContext {
 }
 
 impl PageState {
+    /// Opens the view of `destination`, and selects the key, record or partition that it names.
     pub(in crate::context) fn open_view(&mut self, destination: Destination) {
         let view = destination.view();
         match destination {

@@ -50,6 +50,7 @@ fn iframe(fragment: &str, title: &str) -> Result<String, JsValue> {
     Ok(iframe.outer_html())
 }
 
+/// Shows the embed code, selected for copying, if the browser has refused to put it on the clipboard.
 #[partitura_component::component]
 pub fn EmbedDialog() -> Html {
     let (code, dispatch) = use_store::<EmbedCode>();

@@ -51,6 +51,7 @@ pub fn start(context: &RunContext, format: ExportFormat) {
         state.abort = Some(abort);
     });
     spawn_local(async move {
+        // `Err` means that the export was cancelled.
         if let Ok(outcome) = Abortable::new(write_files(&context, format), registration).await {
             state.reduce_mut(ExportState::end);
             outcome.unwrap_or_else(|problem| context.say(problem));
@@ -99,6 +100,7 @@ fn jobs(page: &PageState, lesson_file: &str, format: ExportFormat) -> Vec<(Strin
     jobs.collect()
 }
 
+/// Shows the progress of the running export, if there is one. Closing the dialog cancels it.
 #[partitura_component::component]
 pub fn ExportDialog() -> Html {
     let (state, dispatch) = use_store::<ExportState>();

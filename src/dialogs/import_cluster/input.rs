@@ -23,6 +23,8 @@ pub struct PasteBoxProps {
     pub is_empty: bool,
 }
 
+/// The box that takes a cluster's description, whether pasted, dropped, typed or chosen as a file. While nothing has
+/// been pasted (`is_empty`), it also shows the command that prints one.
 #[partitura_component::component]
 pub fn PasteBox(PasteBoxProps { on_paste, is_empty }: &PasteBoxProps) -> Html {
     let chooser = use_node_ref();

@@ -52,6 +52,7 @@ pub fn use_is_open() -> bool {
     *use_selector(|state: &ImportState| state.is_open)
 }
 
+/// The dialog *Import a cluster*: a box to paste into, and the report on the last paste.
 #[partitura_component::component]
 pub fn ImportDialog() -> Html {
     let (state, dispatch) = use_store::<ImportState>();
@@ -61,6 +62,7 @@ pub fn ImportDialog() -> Html {
         let dispatch = dispatch.clone();
         let on_paste = on_paste.clone();
         move |&is_at_start| {
+            // Reopen the dialog if the user has left it for a run, and is back on the start page.
             if is_at_start && dispatch.get().opens_at_start {
                 dispatch.reduce_mut(|state| {
                     state.is_open = true;

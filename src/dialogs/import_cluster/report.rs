@@ -16,6 +16,8 @@ pub struct ImportResultProps {
     pub on_leave: Callback<()>,
 }
 
+/// Has a worker read the pasted text, and renders its report or the reason for refusing it. The text is read only once,
+/// because each paste mounts a new component.
 #[partitura_component::component]
 pub fn ImportResult(ImportResultProps { paste, on_leave }: &ImportResultProps) -> Html {
     let outcome = use_state(|| None);
@@ -47,6 +49,8 @@ fn refusal(problem: &str) -> Html {
     }
 }
 
+/// Renders the report on an imported cluster: its state now, the effect of each broker failure, and the assumptions.
+/// `text` is the paste, from which a topic can be opened in the simulator.
 fn sections(report: &Report, text: &Rc<[u8]>, on_leave: &Callback<()>) -> Html {
     let failure = |failure: &BrokerFailure| {
         html! { <div><dt>{ format!("Broker {}", failure.broker) }</dt><dd>{ statements(&failure.statements()) }</dd></div> }

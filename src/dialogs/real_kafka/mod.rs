@@ -36,6 +36,8 @@ fn download(file: &DesignFile) {
     save(&file.name, "application/octet-stream", file.text.as_str());
 }
 
+/// The dialog that shows the files of a design for a real Kafka, to copy or to download. It is closed while there are
+/// no files.
 #[partitura_component::component]
 pub fn RealKafkaDialog() -> Html {
     let (state, dispatch) = use_store::<RealKafkaState>();
@@ -49,9 +51,9 @@ pub fn RealKafkaDialog() -> Html {
             .on(show)
             .text(file.name.clone())
     };
-    let one = file.clone();
+    let shown_file = file.clone();
     let all = state.files.clone();
-    let save_one = button("quiet", "download-file").on(Callback::from(move |_| download(&one)));
+    let save_one = button("quiet", "download-file").on(Callback::from(move |_| download(&shown_file)));
     let save_all = button("quiet", "download-files").on(Callback::from(move |_| all.iter().for_each(download)));
     let on_close = dispatch.set_callback(|()| RealKafkaState::default());
     html! {

@@ -36,6 +36,7 @@ pub fn open(context: &RunContext, from_start: bool) {
     // The link points to the current moment, so the run is paused while the dialog is open.
     context.change(PageState::pause);
     let run = context.read().open_run();
+    // Each lesson and task keeps its own form, so that what was typed survives closing the dialog.
     let form_key = (run.lesson_id().to_owned(), run.task());
     context.dispatch().reduce_mut(|state: &mut ShareState| {
         let index = state.forms.iter().position(|(known, _)| *known == form_key);
@@ -44,7 +45,8 @@ pub fn open(context: &RunContext, from_start: bool) {
             state.forms.push((form_key, HandoutForm { task, from_start }));
             state.forms.len() - 1
         });
-        state.forms[index].1.from_start |= from_start;
+        let (_, form) = &mut state.forms[index];
+        form.from_start |= from_start;
         // The counter rises when another run is opened, which closes the dialog.
         state.open = Some((index, context.read().counts.focus_changes));
     });
@@ -69,6 +71,7 @@ struct OpenDialogProps {
     on_close: Callback<()>,
 }
 
+/// Renders the open dialog *Share*: the link to the run, the form with a title and a task, and the QR code.
 #[partitura_component::component]
 fn OpenDialog(props: &OpenDialogProps) -> Html {
     let context = use_run(Pace::Still);
@@ -82,13 +85,15 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
         let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());
     });
     let mut link = context.read().link();
-    // Any other `path` leads back to data that only this browser has.
+    // `path` is the page that the run links back to. Except for the study plan, those pages need data that only this
+    // browser has.
     link.path.take_if(|path| *path != PathId::Interview);
     let address = form
         .fragment(link)
         .map(|fragment| article::address_of(&format!("#{fragment}")));
     let link = AttrValue::from(address.clone().unwrap_or_default());
 
+    // Each edit clears the status of the last copy or save.
     let on_edit = props.on_edit.reform({
         let status = status.setter();
         move |form| {

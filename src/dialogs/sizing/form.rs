@@ -56,9 +56,11 @@ pub(super) struct SizingFormProps {
     pub remarks: AttrValue,
 }
 
+/// Renders the calculator's fields: the load, with `remarks` on the values taken from the run, and the assumptions.
 #[partitura_component::component]
 pub(super) fn SizingForm(SizingFormProps { typed, remarks }: &SizingFormProps) -> Html {
-    // On a phone, the assumptions and the keyboard would push the results out of sight.
+    // Only a wide window unfolds the assumptions and focuses the first field. On a phone, they and the keyboard would
+    // push the results out of sight.
     let is_wide = *use_state(|| media("(min-width: 821px)").is_some_and(|query| query.matches()));
     use_effect_with((), move |()| {
         if is_wide {
@@ -91,6 +93,8 @@ fn field_id(input: &SizingInput) -> String {
     format!("sizing-{}", input.name)
 }
 
+/// Renders the number field of one input. Below it are the problem with the typed text, if any, and where its default
+/// comes from.
 fn field(input: &'static SizingInput, typed: &UseReducerHandle<TypedInputs>) -> Html {
     let problem = typed.problem(input);
     let dispatcher = typed.dispatcher();

@@ -67,6 +67,7 @@ struct CalculatorProps {
     on_close: Callback<()>,
 }
 
+/// The sizing dialog: the form, the results for its last valid inputs, and a link that plays a scaled-down run.
 #[partitura_component::component]
 fn Calculator(CalculatorProps { start, on_close }: &CalculatorProps) -> Html {
     let typed = use_reducer(|| TypedInputs::new(start.inputs));

@@ -16,6 +16,8 @@ pub(super) struct SizingResultsProps {
     pub size: ClusterSize,
 }
 
+/// Renders the verdict, the metrics and the chart of a sizing result, and its steps: exact, or rounded for a
+/// whiteboard.
 #[partitura_component::component]
 pub(super) fn SizingResults(SizingResultsProps { size }: &SizingResultsProps) -> Html {
     let is_whiteboard = use_state(|| false);
@@ -42,6 +44,7 @@ fn tile(SizeMetric { name, value, detail }: SizeMetric) -> Html {
     html! { <div><dt>{ name }</dt><dd data-testid={format!("sizing-{name}")}>{ value }</dd><dd>{ detail }</dd></div> }
 }
 
+/// Renders a bar for each resource, which shows how many of the brokers it needs.
 fn bars(size: &ClusterSize) -> Html {
     let width = |share: f64| format!("width: {:.3}%", share * 100.0);
     let bar = |bar: BrokerBar| {
@@ -76,6 +79,7 @@ fn bars(size: &ClusterSize) -> Html {
     }
 }
 
+/// Renders each step of the exact calculation, and the sources of its formulas.
 fn exact(size: &ClusterSize) -> Html {
     let line = |step: SizingFormula| {
         html! {

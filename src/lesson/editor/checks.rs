@@ -85,11 +85,12 @@ impl EditorHandle {
                 return Some(Ok(mistakes));
             }
             self.say(Message::Note("Checking the lesson …".to_owned()));
+            // The draft is well-formed. A worker now plays it, to find the mistakes that only a run shows.
             let played = worker::check_lesson(file.clone()).await;
             if self.state().checks != number || !self.context.read().playback.mode().is_editor() {
                 return None;
             }
-            // The author may have typed meanwhile.
+            // If the author has typed meanwhile, the result is stale, and the loop checks again.
             if self.with_draft(Draft::file)? == file {
                 return Some(played.map(|mistakes| DraftMistake::locate(&file, mistakes)));
             }

@@ -10,6 +10,7 @@ impl Fields<'_> {
     /// The control of a step, or the buttons that add one.
     pub(super) fn control_form(&self, step: usize) -> Html {
         let control = FieldPath::step(step).key("control");
+        // A control's kind is the one of these keys that its table in the file has.
         let kinds = ["slider", "choice", "button", "key"];
         let kind = kinds.into_iter().find(|kind| self.draft.has(&control.key(kind)));
         let adder = |example: ControlExample| {

@@ -24,6 +24,7 @@ fn option(stored: &StoredDraft) -> (String, String) {
     (stored.key().to_owned(), name)
 }
 
+/// Renders the editor's section *Drafts*, which opens another draft, a new one or a file, or deletes the open one.
 #[partitura_component::component]
 pub(super) fn DraftsForm() -> Html {
     let editor = EditorHandle::new(&use_run(Pace::Still));

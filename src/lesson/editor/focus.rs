@@ -23,8 +23,8 @@ impl EditorHandle {
         };
         let _ = control.map(|control| control.unchecked_into::<HtmlElement>().focus());
         if opens_share {
-            // `true` makes the shared link open the lesson at its start.
-            share::open(&self.context, true);
+            let from_start = true;
+            share::open(&self.context, from_start);
         }
     }
 }

@@ -19,7 +19,10 @@ fn seconds(at_us: Micros) -> String {
 }
 
 impl Fields<'_> {
+    /// Renders the forms of the whole lesson: its title, each step, and its summary. A lesson without steps gets
+    /// instructions.
     pub(super) fn lesson_forms(&self) -> Html {
+        // A summary has three sentences to remember. The last argument of `lines` is the height of the field, in rows.
         let remember = (0..3).map(|index| {
             let label = format!("To remember, {} of 3", index + 1);
             self.lines(&label, &FieldPath::new("remember").index(index), 2)
@@ -53,10 +56,12 @@ impl Fields<'_> {
         }
     }
 
+    /// Renders the collapsible form of step `index`, counted from 0.
     fn step_form(&self, index: usize) -> Html {
         let editor = self.editor;
         let step = FieldPath::step(index);
         let start_us = self.draft.step_start(index);
+        // The rarely used texts. The last argument of `lines` is the height of the field, in rows.
         let more = html! {
             <>
                 { self.lines("Behind “Why?”", &step.key("why"), 3) }
@@ -66,6 +71,7 @@ impl Fields<'_> {
         };
         let remove_checks = button("ghost", "").title("They may not fit a run that you have changed.");
         let remove_checks = remove_checks.on(editor.on(move |editor| {
+            // The text names what was removed, for the message that offers to undo it.
             editor.remove("Each mark and check of the step", |draft| {
                 draft.remove_marks_and_checks(index);
             });
@@ -108,8 +114,8 @@ impl Fields<'_> {
         let form = self.part(&step.to_string(), &title, &seconds(start_us), content);
         // Using a step's form makes it the step being edited. This handles `pointerdown` as well as `focusin`, because
         // not every browser focuses a clicked element.
-        let picture = editor.on(move |editor| editor.picture_step(index));
-        html! { <div class="editor-step" onfocusin={picture.reform(drop)} onpointerdown={picture.reform(drop)}>{ form }</div> }
+        let select = editor.on(move |editor| editor.picture_step(index));
+        html! { <div class="editor-step" onfocusin={select.reform(drop)} onpointerdown={select.reform(drop)}>{ form }</div> }
     }
 
     /// Renders a selector for the playback speed. `otherwise` labels the option that leaves the speed unset.
@@ -140,6 +146,7 @@ impl Fields<'_> {
             let remove = button("ghost square", "").label(format!("Remove {text}"));
             let remove = remove.on(self.editor.on(move |editor| {
                 editor.remove(&text, |draft| draft.remove(&path));
+                // The run has to be played again without that action.
                 editor.replay();
             }));
             html! { <li><small>{ seconds(entry.at_us) }</small><code>{ &entry.text }</code>{ remove.text("×") }</li> }

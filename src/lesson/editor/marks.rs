@@ -28,6 +28,7 @@ impl EditorHandle {
             self.go_to(*clip.end());
         }
         self.update(|state| {
+            // The picture shows this step from now on.
             state.pictured = Some(step);
             state.is_marking = true;
         });
@@ -47,6 +48,7 @@ impl EditorHandle {
 }
 
 impl Fields<'_> {
+    /// Renders the collapsible form with the highlights of `step`, and the button that starts or ends choosing another.
     pub(super) fn marks_form(&self, step: usize) -> Html {
         let editor = self.editor;
         let marks = self.draft.marks(step);
@@ -69,6 +71,7 @@ impl Fields<'_> {
         self.part(&format!("marks.{step}"), "What it marks", &aside, content)
     }
 
+    /// Renders the label field of one highlight, and the button that removes the highlight.
     fn mark_form(&self, DraftHighlight { path, target, .. }: &DraftHighlight) -> Html {
         let edited = path.clone();
         let removed = path.clone();
@@ -100,6 +103,7 @@ fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
     // Renders again while the run plays, so that the list follows the parts in the picture.
     use_run(Pace::Panel);
     let names = use_state_eq(BTreeSet::new);
+    // The parts are read from the DOM, so this has to wait until after each render.
     use_effect({
         let names = names.setter();
         move || names.set(names_in_the_picture())

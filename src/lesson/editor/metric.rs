@@ -92,7 +92,9 @@ impl Fields<'_> {
         }
     }
 
+    /// Renders the collapsible form for the metric that `step` shows above the picture, or the buttons that add one.
     pub(super) fn metric_form(&self, step: usize) -> Html {
+        // A lesson file calls this metric `figure`.
         let metric = FieldPath::step(step).key("figure");
         let name = self.text_props("Name of the metric", &metric.key("name"));
         let aside = (!name.value.is_empty()).then(|| name.value.clone());

@@ -60,6 +60,7 @@ pub fn use_editor() {
     use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }
 
+/// The lesson editor: the forms of the open draft and its actions, or only a way back during a preview.
 #[partitura_component::component]
 pub fn Editor() -> Html {
     let editor = EditorHandle::new(&use_run(Pace::Still));
@@ -84,6 +85,7 @@ pub fn Editor() -> Html {
         html! { <div class="editor-head"><h2 class="eyebrow">{ title }</h2>{ action }</div> }
     };
     let action = |class, text: &'static str, act: fn(&EditorHandle)| button(class, "").on(editor.on(act)).text(text);
+    // `recorded` is the step that is being recorded, if any.
     let record = match state.recorded {
         Some(_) => action("strong recording", "End the step", EditorHandle::end_step),
         None => action("strong", "Record a step", EditorHandle::begin_step),

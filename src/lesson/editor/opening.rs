@@ -61,11 +61,12 @@ impl EditorHandle {
         }
     }
 
+    /// Opens a draft from the browser's storage in the editor, in place of the previous one.
     pub(super) fn open_stored(&self, stored: StoredDraft) {
         self.update(|state| {
             state.open = Some(stored);
             state.recorded = None;
-            // A check that is still running is about the previous draft.
+            // Discards the result of a running check, which is about the previous draft. Only the latest one counts.
             state.checks += 1;
             state.pictured = None;
             // An empty edit stores the draft, and updates the message.
@@ -150,6 +151,7 @@ impl EditorHandle {
         // Finish the step that is being recorded, if there is one.
         self.end_step();
         self.update(|state| {
+            // Changes of the run are no longer recorded in the draft.
             state.followed = None;
             state.focus = None;
         });
@@ -158,7 +160,7 @@ impl EditorHandle {
             self.show(file, 0, None);
         }
         self.context.change(|page| page.set_editing(false));
-        // Deferred, because the header may be rendered again first.
+        // Moves the focus to the header's lessons button. Deferred, because the header may be rendered again first.
         spawn_local(async {
             if let Ok(Some(lessons)) = gloo::utils::document().query_selector(".lessons") {
                 let _ = lessons.unchecked_into::<HtmlElement>().focus();

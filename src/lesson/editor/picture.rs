@@ -16,8 +16,9 @@ use yew::prelude::*;
 #[hook]
 pub(super) fn use_step_picture(state: &EditorState) {
     let context = use_run(Pace::Still);
-    // Most editing actions reopen the draft's run, which resets the picture, so the effects depend on this counter.
-    let opened = context.read().counts.focus_changes;
+    // Most editing actions reopen the draft's run, which resets the picture. This counter then rises, so that the
+    // effects below run again.
+    let reopenings = context.read().counts.focus_changes;
     let draft = if state.is_preview {
         None
     } else {
@@ -26,19 +27,21 @@ pub(super) fn use_step_picture(state: &EditorState) {
     let step = state.pictured_step();
     let marks = draft.map(|draft| draft.marks(step));
     // Resolving the highlights parses a scenario, so it is done only when they change.
-    let highlight = use_memo((marks, step, opened), |_| draft.map(|draft| draft.step_pointers(step)));
+    let highlight = use_memo((marks, step, reopenings), |_| {
+        draft.map(|draft| draft.step_pointers(step))
+    });
     let drafted = draft.map(|draft| DraftedStep {
         details: draft.step_details(step),
         highlight: (*highlight).clone().unwrap_or_default(),
         is_marking: state.is_marking,
     });
-    use_effect_with((drafted, opened), {
+    use_effect_with((drafted, reopenings), {
         let context = context.clone();
         move |(drafted, _)| context.change(|page| page.playback.set_drafted_step(drafted.clone()))
     });
     let view = draft.and_then(|draft| ViewId::named(draft.step_view(step)).ok());
     let is_recording = state.recorded.is_some();
-    use_effect_with((view, step, opened), move |(view, ..)| {
+    use_effect_with((view, step, reopenings), move |(view, ..)| {
         // While a step is being recorded, it takes its view from the screen, not the reverse.
         if !is_recording && let Some(view) = *view {
             context.open_view(view);
@@ -58,6 +61,7 @@ impl EditorHandle {
 }
 
 impl Fields<'_> {
+    /// Renders the collapsible form that chooses the view of `step`, and the details that its picture draws.
     pub(super) fn picture_form(&self, step: usize) -> Html {
         let view = self.draft.step_view(step);
         let details = self.draft.step_details(step);

@@ -132,7 +132,8 @@ struct ObservedMetricFormProps {
     changes: StepChanges,
 }
 
-/// The form that chooses the metric for all the given checkpoints, and can show its value in the run.
+/// The form that chooses the metric which decides a question, and can show its value in the run. The choice is written
+/// to all `checkpoints`, the paths of the question's conditions in the draft.
 #[partitura_component::component]
 fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
     let step = props.step;
@@ -163,6 +164,7 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
             });
         }
     });
+    // Returns a callback that changes one field of the metric with `set`, and writes the metric to each checkpoint.
     let on_field = |set: fn(&mut ObservedMetric, String)| {
         let checkpoints = props.checkpoints.clone();
         let counted = counted.clone();
@@ -180,6 +182,7 @@ fn ObservedMetricForm(props: &ObservedMetricFormProps) -> Html {
         .map(|m| (m.name.to_owned(), m.name.replace('_', " ")))
         .collect();
     sort(&mut options);
+    // An input is named after its path in the first checkpoint, so that it can be found and focused.
     let name = |field| {
         props
             .checkpoints

@@ -45,12 +45,14 @@ impl EditorHandle {
         true
     }
 
-    /// Replays the draft's run up to `at_us`. The actions recorded so far are now part of its script.
+    /// Replays the draft's run, without its steps, up to `at_us`. The actions recorded so far are now part of its
+    /// script.
     pub(super) fn go_to(&self, at_us: Micros) {
         let Some(run) = self.with_draft(Draft::only_run) else {
             return;
         };
         let is_shown = self.show(run.file(), 0, Some(at_us));
+        // Later changes of the run are detected by comparing its plan with this one.
         let followed = is_shown.then(|| self.context.read().playback.run().plan().clone());
         self.update(|state| state.followed = followed);
         if !is_shown {
@@ -93,6 +95,7 @@ impl EditorHandle {
         if plan != followed {
             self.update(|state| {
                 state.followed = Some(plan.clone());
+                // `None` means that no draft is open. A change that is recorded may still come with a warning.
                 match state.edit(|draft| page.open_run().record_in(draft)) {
                     Some(Ok(Some(warning))) => state.message = Message::Warning(warning),
                     Some(Err(problem)) => {
@@ -117,6 +120,7 @@ impl EditorHandle {
     /// Adds a step at the current moment, and plays the run to record it. If the page does not play the draft's run,
     /// only tries to open that run.
     pub(super) fn begin_step(&self) {
+        // `followed` is set only while the page plays the draft's run.
         if self.state().followed.is_none() {
             return self.replay();
         }

@@ -22,6 +22,7 @@ pub struct EventListProps {
     pub on_why: Callback<EventId>,
 }
 
+/// The list of the run's events, with its filter. `about` names the selected element to which the list is limited.
 #[partitura_component::component]
 pub fn EventList(props: &EventListProps) -> Html {
     let filters = [("Important", EventFilter::Important), ("All", EventFilter::All)];

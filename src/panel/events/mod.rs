@@ -65,6 +65,7 @@ fn show_all(context: &RunContext) {
     context.change(|page| page.layout.selected = None);
 }
 
+/// The tab *Events*: the list of events, or the causes of the one that the user has picked.
 #[partitura_component::component]
 pub(super) fn EventsPanel() -> Html {
     let context = use_run(Pace::Panel);

@@ -22,7 +22,7 @@ pub struct WhyProps {
     pub on_setting: Callback<&'static str>,
 }
 
-/// The chain of causes.
+/// Explains an event by its chain of causes, from the event itself back in time. Parts of a long chain are folded.
 #[partitura_component::component]
 pub fn WhyPanel(props: &WhyProps) -> Html {
     let why = &props.explanation.why;
@@ -38,6 +38,7 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
         }
     });
     let end = match why.end {
+        // The chain ends at a command of the user or the scenario, which needs no remark.
         ChainEnd::Done => None,
         ChainEnd::Itself => Some("The chain of causes begins here."),
         ChainEnd::Forgotten => Some("Older events are no longer kept."),
@@ -86,10 +87,12 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
     }
 }
 
-/// Renders one link of the chain. The `first` is the event that the user has asked about.
+/// Renders one link of the chain of causes, with buttons to its moment and to the settings that it depends on. `first`
+/// is true for the event that the user has asked about.
 fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at_us = cause.at_us;
     let (to_the_milli, micros) = clock_us(at_us);
+    // If the chain has an authorization failure, its first link says how to remedy that, with the command.
     let permission = props.explanation.permission.as_ref();
     let remedy = if first {
         permission.map(PermissionStatus::remedy)

@@ -11,13 +11,14 @@ pub fn lag_table(drains: &[Drain]) -> Html {
     if drains.is_empty() {
         return Html::default();
     }
+    // `sum.gone` is the time until the total lag is gone, as text. A dash means that there is no lag.
     let sum = sum(drains);
     let mut head = headings(["committed lag", "in/s", "out/s", "done in"]);
     head.insert(
         0,
         TableCell::heading(html! { <span class="visually-hidden">{ "Partition" }</span> }),
     );
-    // A `Drain` is the lag of a partition with the time until it is `gone`. The sum of all partitions is the last row.
+    // A row for each partition, and the sum as the last one.
     let rows: Vec<_> = rows(drains).iter().chain([&sum]).flat_map(lines).collect();
     html! {
         <details class="lag" data-testid="lag">

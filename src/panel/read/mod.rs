@@ -22,6 +22,7 @@ struct ReadState {
     chosen: Option<(Option<KeyId>, u64)>,
 }
 
+/// The tab *Read*: the records that the consumers have processed last, optionally for one key.
 #[partitura_component::component]
 pub(super) fn ReadPanel() -> Html {
     let context = use_run(Pace::Panel);
@@ -29,12 +30,12 @@ pub(super) fn ReadPanel() -> Html {
     let page = context.read();
     let run = page.panel_run();
     let shown = context.shown(page.layout.side);
-    // `about` is the key by which the records are filtered. The choice of the user holds until the lesson makes its
-    // next request for a key; the requests are numbered.
+    // `about` is the key by which the records are filtered. Both the lesson and the user can choose it. The lesson's
+    // requests are numbered, and the user's choice overrides only the request that was current when it was made.
     let (_, lesson_request) = page.layout.read_key;
     let (about, _) = state
         .chosen
-        .filter(|(_, replaces)| *replaces == lesson_request)
+        .filter(|(_, overridden_request)| *overridden_request == lesson_request)
         .unwrap_or(page.layout.read_key);
     view(&ReadPanelModel {
         is_group_of_real_clients: run.focus().is_group_of_real_clients(),
@@ -103,6 +104,7 @@ fn view(shown: &ReadPanelModel) -> Html {
     }
 }
 
+/// Renders the drop-down list that limits the records to one key. The value of an option is its index in `subjects`.
 fn key_filter(shown: &ReadPanelModel) -> Html {
     let subjects = shown.subjects.clone();
     let on_change = shown.on_about.reform(move |event: Event| {
@@ -120,12 +122,14 @@ fn key_filter(shown: &ReadPanelModel) -> Html {
     }
 }
 
+/// Renders one processed record, with a button that shows the partition of its key.
 fn row(row: &ReadRow, shown: &ReadPanelModel) -> Html {
     // If the list is filtered by one key, its rows need not repeat it.
     let with_subject = shown.about.is_none();
     let key = row.subject.clone();
     let on_where = shown.on_where.reform(move |_| key.clone());
-    // `row.after` is set for a record that was read after a later one about the same subject.
+    // `row.after` is set if a later record about the same subject was read first, and is that one's sequence number.
+    // `row.written` says that the user or the scenario wrote the text.
     html! {
         <li key={row.id} class={classes!("read-row", row.after.map(|_| "late"), row.written.then_some("written"))}>
             <button

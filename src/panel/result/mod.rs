@@ -40,6 +40,7 @@ impl ResultState {
     }
 }
 
+/// The tab *Result*: the ledger of the run, its bottleneck, and the trials, which play it again with other settings.
 #[partitura_component::component]
 pub(super) fn ResultPanel() -> Html {
     let context = use_run(Pace::Panel);
@@ -47,12 +48,13 @@ pub(super) fn ResultPanel() -> Html {
     let page = context.read();
     let run = page.panel_run();
     let palette = context.shown(page.layout.side).palette.clone();
-    // The first result and the trial that is compared with it, if one is playing.
+    // While a trial is playing: the result of the original run, and that trial.
     let kept = state.tried(&page);
     // A bottleneck is pointed out only outside lessons, and only if the scenario does not cause lag on purpose.
     let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(IntendedSymptom::Lag);
     let bottleneck = if is_own_design { run.bottleneck() } else { None };
     let is_shown = |found: &Bottleneck| (found.topic, found.group) == (run.focus().topic, run.focus().group);
+    // The topic and the group of the bottleneck, whose settings the user can open.
     let selection = bottleneck.as_ref().map(|found| {
         let focus = run.world().on(found.topic, found.group);
         Selection {
@@ -66,6 +68,7 @@ pub(super) fn ResultPanel() -> Html {
         bottleneck: bottleneck
             .as_ref()
             .map(|found| (found.headline(run), found.cause.advice())),
+        // Any bottleneck but the brokers is a lag that grows.
         has_growing_lag: bottleneck
             .as_ref()
             .is_some_and(|found| is_shown(found) && found.cause != BottleneckCause::Brokers),
@@ -79,7 +82,7 @@ pub(super) fn ResultPanel() -> Html {
         trials: if run.is_live() {
             Rc::default()
         } else {
-            // A trial changes the first run, and not the trial that is playing.
+            // A further trial starts from the original run, and not from the trial that is playing.
             let plan = kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan);
             scene::trials(plan, run, bottleneck.as_ref()).into()
         },
@@ -163,15 +166,17 @@ struct ResultPanelModel {
     on_close: Callback<()>,
 }
 
-/// Renders the ledger.
+/// Renders the ledger: a table of metrics, the trials on offer, and the records of the metric that is open.
 fn view(props: &ResultPanelModel) -> Html {
     let lines = || LINES.iter().zip(props.metrics);
+    // The line whose records the user has chosen to list, if any.
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
-    // A line whose value is 0 in both runs is left out, unless it is always shown. No broker knows what real clients
-    // have processed, so that exception does not hold for lines about their application.
     let rows: Vec<_> = lines()
         .enumerate()
+        // If only share groups read the topic, there is no consumer group to report on.
         .filter(|(_, (line, _))| !(props.has_only_share_groups && line.is_about_group()))
+        // A line that is 0 now and before the trial is left out, unless it is always shown. Even then, it is left out
+        // if it is about what real clients have processed, which no broker knows.
         .filter(|(index, (line, now))| {
             let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*index]);
             let is_unknown = props.is_group_of_real_clients && line.needs_application();
@@ -179,6 +184,7 @@ fn view(props: &ResultPanelModel) -> Html {
         })
         .map(|(index, (line, now))| row(props, index, line, now))
         .collect();
+    // During a trial, the table compares two runs.
     let class = classes!(props.kept.is_some().then_some("two"));
     let trials = html! {
         <Trials trials={props.trials.clone()} on_try={props.on_try.clone()} on_beside={props.on_beside.clone()} />
@@ -222,6 +228,7 @@ fn head(props: &ResultPanelModel) -> Vec<TableCell> {
 /// Renders the line of `LINES` at `index`, whose value is `now`. During a trial, the first result stands beside it.
 fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
     let id = format!("ledger-{}", line.metric.name);
+    // A line with a ledger column is a button, which lists the records that it counts.
     let count = match line.column {
         Some(column) => {
             let is_open = props.open == Some(column);
@@ -241,7 +248,8 @@ fn row(props: &ResultPanelModel, index: usize, line: &'static ResultLine, now: u
         }
         None => metric(line, now).class("plain").test_id(id),
     };
-    let is_fault = line.is_fault(now, props.intended) || line.metric == Metric::UNPROCESSED && props.has_growing_lag;
+    // Unprocessed records are also a fault if the lag keeps growing.
+    let is_fault = line.is_fault(now, props.intended) || (line.metric == Metric::UNPROCESSED && props.has_growing_lag);
     let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
     let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.metrics[index]) else {
@@ -301,12 +309,14 @@ struct TrialProps {
     on_beside: Callback<Trial>,
 }
 
-/// The form *Same run, but with …*
+/// The form *Same run, but with …*, which plays the run again with the settings of a trial, alone or beside this one.
 #[partitura_component::component]
 fn Trials(props: &TrialProps) -> Html {
     let chosen = use_state(|| (0, props.trials.clone()));
     // The state is the chosen index and the list that it refers to. A new list resets the choice to the first trial.
-    let chosen_index = if chosen.1 == props.trials { chosen.0 } else { 0 };
+    let (stored_index, stored_trials) = &*chosen;
+    let is_same_list = *stored_trials == props.trials;
+    let chosen_index = if is_same_list { *stored_index } else { 0 };
     let Some(trial) = props.trials.get(chosen_index).cloned() else {
         return Html::default();
     };
@@ -352,6 +362,7 @@ fn Trials(props: &TrialProps) -> Html {
 /// Lists the first records of the open column, which has `all` records in total.
 fn list(props: &ResultPanelModel, name: &'static str, all: u64) -> Html {
     let more = all.saturating_sub(props.rows.len() as u64);
+    // The ledger keeps only the first records of a run, so a column can count records that it cannot list.
     let none = if all == 0 {
         "No records."
     } else {
@@ -362,6 +373,7 @@ fn list(props: &ResultPanelModel, name: &'static str, all: u64) -> Html {
             <h3>{ name }</h3>
             if props.rows.is_empty() { <p class="empty">{ none }</p> }
             <ol>{ for props.rows.iter().map(|row| record(row, &props.on_why)) }</ol>
+            // The rest is mentioned only if the list was cut off at its maximum length.
             if more > 0 && props.rows.len() >= LISTED {
                 <p class="empty">{ format!("and {}", counted(more, "more record")) }</p>
             }
@@ -369,6 +381,7 @@ fn list(props: &ResultPanelModel, name: &'static str, all: u64) -> Html {
     }
 }
 
+/// Renders a record of the ledger as a button, which shows why it is in its column.
 fn record(row: &LedgerRow, on_why: &Callback<EventId>) -> Html {
     let event = row.event;
     html! {

@@ -8,7 +8,8 @@ use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use yew::prelude::*;
 
-/// Renders the section. `row` renders one setting. A setting of another topic or group gets a button that shows it.
+/// Renders the lesson's own section: buttons that play its variants, and the settings that it is about. `row` renders
+/// one setting. A setting of another topic or group gets a button that shows it.
 pub(super) fn section(
     lesson: &LessonSettings,
     row: &dyn Fn(&'static Setting) -> Html,

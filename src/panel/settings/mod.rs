@@ -68,6 +68,7 @@ pub(super) fn show_setting(context: &RunContext, name: &'static str) {
     context.change(|page| page.open_tab(PanelTab::Settings));
 }
 
+/// The tab *Settings*. Reads the values from the run, and memoises them for the long list that shows them.
 #[partitura_component::component]
 pub(super) fn SettingsPanel() -> Html {
     let context = use_run(Pace::Panel);
@@ -79,6 +80,7 @@ pub(super) fn SettingsPanel() -> Html {
         }
     });
     let page = context.read();
+    // Of two compared runs, this is the one that changes apply to, or the left one if they apply to both.
     let run = page.run(page.playback.on().shown());
     // Reading all values is slow, so it is done only when a counter or `version` says that they may have changed.
     let version = Values::version(run, page.playback.is_playing());
@@ -88,6 +90,7 @@ pub(super) fn SettingsPanel() -> Html {
     // Keep the old `Rc` while the values are equal. With the same values and the same callback, the long list is not
     // drawn again.
     let values = (*use_memo(current, Rc::clone)).clone();
+    // The settings that the lesson is about, and notes on the settings that do not apply as written.
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
     let notes = use_memo((page.counts.intents, values.clone()), |_| notes(run));
     let on_variant = use_callback(context.clone(), |trial, context| {
@@ -136,7 +139,8 @@ struct SettingsListProps {
     pub on_intent: Callback<Intent>,
 }
 
-/// The panel with all settings.
+/// Lists the settings: the results of a search, those of a challenge's design, or else the sections for the open view
+/// and a collapsed list of all others.
 #[partitura_component::component]
 fn SettingsList(props: &SettingsListProps) -> Html {
     let shows_all = use_state(|| false);
@@ -153,26 +157,30 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             shows_all.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"));
         })
     };
-    {
+
+    // Scroll to the setting that the user has asked for. If it is not on the page, expand the other settings. The
+    // effect then runs again and finds it.
+    use_effect_with((props.sought, *shows_all), {
         let shows_all = shows_all.clone();
-        use_effect_with((props.sought, *shows_all), move |(sought, shown)| {
+        move |(sought, is_expanded)| {
             let Some((name, _)) = *sought else { return };
-            // Opens the folded settings first. The effect then runs again and finds the setting.
-            if !show(name) && !*shown {
-                shows_all.set(true);
-            }
-        });
-    }
-    // Likewise, scroll to the setting that the lesson's step points at.
-    use_effect_with((props.pointed.clone(), *shows_all), {
-        let shows_all = shows_all.clone();
-        move |(pointed, shown)| {
-            if !pointed.is_empty() && !scroll_to_pointed() && !*shown {
+            if !show(name) && !*is_expanded {
                 shows_all.set(true);
             }
         }
     });
+    // Likewise, scroll to the setting that the lesson's step points at.
+    use_effect_with((props.pointed.clone(), *shows_all), {
+        let shows_all = shows_all.clone();
+        move |(pointed, is_expanded)| {
+            if !pointed.is_empty() && !scroll_to_pointed() && !*is_expanded {
+                shows_all.set(true);
+            }
+        }
+    });
+
     let on_set = props.on_intent.reform(|(setting, value)| Intent::Set(setting, value));
+    // In a comparison, this gives both runs the value that a setting has on one side.
     let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
     let row = |setting: &'static Setting| {
         let value = |values: &ShortMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
@@ -191,8 +199,8 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             />
         }
     };
-    // In the design for a challenge, a setting that the challenge gives is only text. The setting for own keys has
-    // several lines of text, which an ordinary row cannot show.
+    // A setting that a challenge does not let the user choose is shown as text. The user's own keys take several lines,
+    // which an ordinary row cannot show.
     let any_row = |setting: &'static Setting| {
         if props.values.is_design && !Challenge::lets_choose(setting) {
             given(setting, &props.values)
@@ -240,7 +248,8 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     }
 }
 
-/// Renders a section. Empty if earlier sections list all of its settings.
+/// Renders a section of settings, without those that the lesson or an earlier section lists. Empty if that leaves no
+/// row, and the section has no form or button below its rows.
 fn group(props: &SettingsListProps, section: PanelSection, row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let extra = Below::for_section(section);
     let rows = sections::rows(section, props.view_id);
@@ -311,6 +320,7 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
         }
         Below::SendForm => {
             let partitions = now(Setting::PARTITIONS).parse().unwrap_or(1);
+            // The form can predict the partition only if the producer hashes keys as Kafka's Java client does.
             let hashes =
                 now(Setting::PARTITIONER_CLASS) == "default" && now(Setting::PARTITIONER_IGNORE_KEYS) != "true";
             html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
@@ -364,6 +374,7 @@ fn scroll_to_pointed() -> bool {
     true
 }
 
+/// Renders the number of settings that the user has changed, with a button that resets them all.
 fn change_summary(props: &SettingsListProps) -> Html {
     let changes = counted(props.values.changes as u64, "change");
     html! {

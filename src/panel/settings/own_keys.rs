@@ -57,6 +57,8 @@ impl Component for OwnKeys {
         true
     }
 
+    /// Renders the text area for the user's own keys, their count, and the button that applies them. A draft, which is
+    /// text that is typed but not applied, hides the keys in use.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         // The setting separates its keys with commas, or ends each with a newline if a key contains a comma.

@@ -92,6 +92,7 @@ impl Component for SettingRow {
         true
     }
 
+    /// Keeps what the user types as a draft, and applies it once it is committed and valid.
     fn update(&mut self, ctx: &Context<Self>, msg: SettingRowMsg) -> bool {
         let props = ctx.props();
         match msg {
@@ -115,6 +116,7 @@ impl Component for SettingRow {
         true
     }
 
+    /// Renders the setting with its draft or else its value, and the reason if that is invalid or was rejected.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let setting = props.setting;
@@ -161,28 +163,29 @@ fn name_of(setting: &'static Setting) -> Html {
 }
 
 impl SettingRow {
-    /// Renders the name and the input of the setting. `shown` is the draft or the value, and `wrong` if it is invalid.
-    fn control(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
+    /// Renders the name and the input of the setting. `shown` is the draft, or else the current value.
+    fn control(&self, ctx: &Context<Self>, id: &str, shown: &str, is_invalid: bool) -> Html {
         let setting = ctx.props().setting;
         let name = name_of(setting);
         let line = |field: Html| {
             html! { <div class="setting-line"><span class="setting-name">{ name.clone() }</span>{ field }</div> }
         };
+        // Some settings take one of several forms of value, which are offered in a drop-down list.
         if let Some(forms) = forms_of(setting) {
-            return self.forms(ctx, id, forms, (shown, wrong), &line);
+            return self.forms(ctx, id, forms, (shown, is_invalid), &line);
         }
         match setting.kind {
             SettingKind::Number { min, max } => html! {
                 <>
-                    { line(self.number(ctx, id, shown, wrong)) }
+                    { line(self.text_field(ctx, id, shown, is_invalid)) }
                     { self.slider(ctx, Scale { min, max }, shown.parse().unwrap_or(min), |n| n.to_string()) }
                 </>
             },
             // A slider cannot show that a value is not set.
-            SettingKind::Millis { is_optional: true, .. } => line(self.number(ctx, id, shown, wrong)),
+            SettingKind::Millis { is_optional: true, .. } => line(self.text_field(ctx, id, shown, is_invalid)),
             SettingKind::Millis { min_us, max_us, .. } => html! {
                 <>
-                    { line(self.number(ctx, id, shown, wrong)) }
+                    { line(self.text_field(ctx, id, shown, is_invalid)) }
                     // The slider moves in whole milliseconds, so it ignores the decimals of the value.
                     { self.slider(ctx, whole_millis(min_us, max_us), whole(shown), |n| n.to_string()) }
                 </>
@@ -194,31 +197,32 @@ impl SettingRow {
             SettingKind::Keys | SettingKind::Name | SettingKind::Form(_) => html! {
                 <>
                     { line(Html::default()) }
-                    <div class="setting-form">{ self.number(ctx, id, shown, wrong) }</div>
+                    <div class="setting-form">{ self.text_field(ctx, id, shown, is_invalid) }</div>
                 </>
             },
         }
     }
 
     /// Renders a drop-down list of the forms that the setting's value can take. A form with parameters also gets a text
-    /// field.
+    /// field. `line` puts the list beside the name of the setting.
     fn forms(
         &self,
         ctx: &Context<Self>,
         id: &str,
         forms: Forms,
-        (shown, wrong): (&str, bool),
+        (shown, is_invalid): (&str, bool),
         line: &dyn Fn(Html) -> Html,
     ) -> Html {
         // A form is a pair of an example value and its label. Parameters follow a colon or a comma.
         let chosen_index = index_of(shown, forms);
-        let has_parameters = forms[chosen_index].0.contains([':', ',']);
+        let (chosen_example, _) = forms[chosen_index];
+        let has_parameters = chosen_example.contains([':', ',']);
         let on_change = ctx.link().callback(move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let form = usize::try_from(chosen)
                 .ok()
                 .and_then(|chosen_index| forms.get(chosen_index));
-            SettingRowMsg::Commit(form.map_or("", |(form, _)| *form).to_owned())
+            SettingRowMsg::Commit(form.map_or("", |(example, _)| *example).to_owned())
         });
         let option = |(index, (_, label)): (usize, &(&str, &'static str))| {
             html! { <option selected={index == chosen_index}>{ *label }</option> }
@@ -237,14 +241,14 @@ impl SettingRow {
                     </select>
                 }) }
                 if has_parameters {
-                    <div class="setting-form">{ self.number(ctx, &format!("{id}-text"), shown, wrong) }</div>
+                    <div class="setting-form">{ self.text_field(ctx, &format!("{id}-text"), shown, is_invalid) }</div>
                 }
             </>
         }
     }
 
-    /// Renders a text field, for a number or any other typed value. `wrong` marks it as invalid.
-    fn number(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
+    /// Renders a text field, for a number or any other typed value.
+    fn text_field(&self, ctx: &Context<Self>, id: &str, shown: &str, is_invalid: bool) -> Html {
         let link = ctx.link();
         let setting = ctx.props().setting;
         let numeric = !matches!(
@@ -262,9 +266,10 @@ impl SettingRow {
                 placeholder={example_of(setting).or(is_optional.then_some("not set"))}
                 data-testid={id.to_owned()}
                 aria-label={setting.label()}
-                aria-invalid={wrong.then_some("true")}
-                // The message of the row has the id `<row id>-problem`, and the field of a form `<row id>-text`.
-                aria-describedby={wrong.then(|| format!("{}-problem", id.trim_end_matches("-text")))}
+                aria-invalid={is_invalid.then_some("true")}
+                // The row's error message has the id `<row id>-problem`. `id` is the row's id, with `-text` appended if
+                // the field stands below a drop-down list.
+                aria-describedby={is_invalid.then(|| format!("{}-problem", id.trim_end_matches("-text")))}
                 value={shown.to_owned()}
                 oninput={link.callback(|event: InputEvent| SettingRowMsg::Draft(text_of(&event)))}
                 onchange={link.callback(|event: Event| SettingRowMsg::Commit(text_of(&event)))}
@@ -352,6 +357,7 @@ impl SettingRow {
         let selected = if hot.is_some() { "hot" } else { shown };
         let on_change = ctx.link().callback(|event: Event| {
             let word = event.target_unchecked_into::<HtmlSelectElement>().value();
+            // A hot key starts with 60 % of the records, which the slider can then change.
             SettingRowMsg::Commit(if word == "hot" { "hot:60".to_owned() } else { word })
         });
         let option = |(value, label): &(&'static str, &'static str)| {
@@ -437,6 +443,7 @@ fn facts(props: &SettingRowProps) -> Html {
         .get(setting.name)
         .copied()
         .unwrap_or(ChangeEffect::NewRun);
+    // The icon says whether the run carries on after a change, or may have to start again.
     let (class, icon) = match effect {
         ChangeEffect::Immediate | ChangeEffect::Redeployment => ("when live", Icon::Check),
         ChangeEffect::OnlyUpwards | ChangeEffect::NewRun => ("when", Icon::Replay),

@@ -48,6 +48,7 @@ impl Component for SendForm {
         Self::default()
     }
 
+    /// Updates a field of the form, or sends the record if it is valid. An empty key means a record without a key.
     fn update(&mut self, ctx: &Context<Self>, msg: SendMsg) -> bool {
         match msg {
             SendMsg::Key(key) => self.key = key,
@@ -76,6 +77,7 @@ impl Component for SendForm {
         true
     }
 
+    /// Renders the form that sends one record, with the partition that its key would get.
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let text = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
@@ -131,6 +133,7 @@ impl Component for SendForm {
 }
 
 impl SendForm {
+    /// Returns why the record cannot be sent: its key or value is too long, or has a control character.
     fn problem(&self) -> Option<String> {
         let too_long = |what: &str, text: &str| {
             (text.len() > MAX_BYTES)
@@ -163,7 +166,8 @@ impl SendForm {
         }
     }
 
-    /// Renders `Utils.toPositive(Utils.murmur2(key)) % partitions`, the rule of Kafka's default partitioner.
+    /// Renders how the record gets its partition. For a key that is hashed, that is the calculation of Kafka's default
+    /// partitioner: `Utils.toPositive(Utils.murmur2(key)) % partitions`.
     fn computation(&self, props: &SendProps) -> Html {
         if let Some(partition) = self.partition {
             return html! { <>{ "chosen by you → " }<b>{ "P" }{ partition }</b></> };

@@ -23,14 +23,16 @@ pub struct CheatSheetProps {
     pub notice: Html,
 }
 
-/// Renders the cheat sheet. The parent remounts it with a new key when `line` changes.
+/// Renders the cheat sheet. `line` is the id of the question that the URL names, which is highlighted and focused. The
+/// parent remounts the page with a new key when it changes.
 #[partitura_component::component]
 pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
     let is_all_open = use_state(|| false);
     let first_focus = use_first_focus(());
-    let subjects = use_links_in_print();
-    let page = &home();
+    let printed_links = use_links_in_print();
+    let site_url = &home();
     let sheet = CheatSheet::new(bank);
+    // Returns the ref that gets the focus, if this is the question that the URL names.
     let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first_focus);
     let lines = |section: &SheetSection| {
         let lines = section
@@ -64,11 +66,11 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
                 <span class="on-screen">{ "Each line opens the run that shows it." }</span>
                 <span class="on-paper">
                     { "To see a line happen, add its grey name to " }
-                    <code>{ format!("{page}{}", CheatSheet::link("")) }</code>
+                    <code>{ format!("{site_url}{}", CheatSheet::link("")) }</code>
                 </span>
             </p>
             <div class="practice-buttons on-screen">{ crate::site::print_button() }</div>
-            <div class="cheat-subjects" ref={subjects}>
+            <div class="cheat-subjects" ref={printed_links}>
                 for section in &sheet.essentials { <section><h2>{ section.title }</h2>{ lines(section) }</section> }
                 <section class="cheat-answers">
                     <h2>{ "Five answers to say aloud" }</h2>

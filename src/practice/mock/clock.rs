@@ -12,6 +12,8 @@ use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
+/// The countdown of the mock interview, with its pause button. On the design board, it also saves each change of the
+/// design in the stored interview.
 #[partitura_component::component]
 pub fn MockClock() -> Html {
     let context = use_run(Pace::Still);

@@ -9,6 +9,7 @@ use partitura_exam::{MockInterview, MockStage, title_of};
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 
+/// Renders the design stage of the mock interview: a link to the board, and a way on once there is a design.
 pub(super) fn view(context: &RunContext, interview: &MockInterview) -> Html {
     let href = board_address(&interview.challenge, &interview.design, PathId::Mock);
     let done = button("strong", "").on(changing(context, |interview, _| {

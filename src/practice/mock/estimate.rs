@@ -15,6 +15,8 @@ pub(super) struct EstimateCardProps {
     pub given: Option<String>,
 }
 
+/// The estimation stage of the mock interview. Asks for a number, and once it is `given`, shows whether it is in range
+/// and how to calculate it.
 #[partitura_component::component]
 pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
     let context = use_run(Pace::Still);

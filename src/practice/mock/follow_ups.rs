@@ -38,7 +38,8 @@ pub(super) struct AfterDesignProps {
     pub is_own: bool,
 }
 
-/// Simulates the candidate's design, and then shows a follow-up question or the report.
+/// Simulates the candidate's design, and then shows a follow-up question or the report. `is_own` is false for an
+/// interview that was opened from a shared link.
 #[partitura_component::component]
 pub(super) fn AfterDesign(
     AfterDesignProps {
@@ -50,11 +51,10 @@ pub(super) fn AfterDesign(
     let context = use_run(Pace::Still);
     let loading = context.clone();
     let design = MockSubmission::new(interview);
-    // The runs are always needed (`true`), so they start as soon as this is mounted.
-    match (
-        use_loaded(true, move || runs_of(loading.clone(), design.clone())),
-        interview.stage,
-    ) {
+    // The simulation starts as soon as this is mounted.
+    let is_needed = true;
+    let runs = use_loaded(is_needed, move || runs_of(loading.clone(), design.clone()));
+    match (runs, interview.stage) {
         (Loaded::Waiting, _) => {
             html! { <p class="practice-lead" role="status">{ "The interviewer reads the design …" }</p> }
         }
@@ -76,6 +76,7 @@ pub(super) fn AfterDesign(
     }
 }
 
+/// Renders the follow-up question at `index` with its choices, or the right answer once the candidate has chosen.
 fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], index: usize) -> Html {
     let FollowUp {
         question,
@@ -95,7 +96,8 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
         let commit = changing(context, move |interview, event: MouseEvent| {
             // The second half of a double click on Next must not count as an answer.
             if event.detail() <= 1 {
-                // Append the choice. Unlike `push`, this adds nothing if the question is already answered.
+                // There is one entry for each answered question, so this appends the choice. Unlike `push`, it adds
+                // nothing if this question is already answered.
                 interview.choices.resize(index + 1, choice);
             }
         });

@@ -78,6 +78,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         MockStage::Design => "Design".to_owned(),
         MockStage::FollowUp(index) => format!("Follow-up {}", index.saturating_add(1)),
         MockStage::Incident => "On call".to_owned(),
+        // `points` has an entry for each closing question that is answered.
         MockStage::Questions | MockStage::Report => format!("Closing question {}", interview.points.len() + 1),
     };
     let head = html! {
@@ -121,6 +122,7 @@ fn incident(context: &RunContext, interview: &MockInterview) -> Html {
     html! { <OnCall {seed} {named} {on_name} {on_outcome} next={next.text("Next")} /> }
 }
 
+/// Renders the introduction to the mock interview, with a button for each level that starts one.
 fn start(context: &RunContext, progress: &ProgressHandle) -> Html {
     let role = |level: Level| {
         let bank = progress.bank.clone();

@@ -17,6 +17,8 @@ pub(super) struct ClosingQuestionProps {
     pub progress: ProgressHandle,
 }
 
+/// Asks the next closing question of the mock interview. The candidate answers aloud, reveals the model answer, and
+/// ticks the points that they have made. The result also counts for the flashcards.
 #[partitura_component::component]
 pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &ClosingQuestionProps) -> Html {
     let context = use_run(Pace::Still);

@@ -24,7 +24,7 @@ pub(super) fn view(
     report: &MockReport,
     is_own: bool,
 ) -> Html {
-    // An interview that an earlier version has stored has no seed.
+    // An interview that an earlier version has stored has no seed, and is not graded with a level.
     let has_level = interview.seed.is_some();
     let title = match report.level {
         _ if !has_level => "An interview of an earlier version, without a level".to_owned(),
@@ -39,6 +39,7 @@ pub(super) fn view(
     );
     // The link contains the whole interview, compressed.
     let link = article::address_of(&PracticePage::Mock(Some(pack(interview))).to_string());
+    // The level above the one reached, and what the candidate has missed for it.
     let next_level = if has_level { report.next_level.as_ref() } else { None };
     let lessons = html! {
         <ul class="practice-list practice-links" data-testid="lessons-to-take">

@@ -9,6 +9,8 @@ use partitura_format::counted;
 use partitura_lesson::challenge::Challenge;
 use yew::prelude::*;
 
+/// Renders the first stage of the mock interview, in which the candidate may ask a limited number of questions about
+/// the requirements.
 pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &Challenge) -> Html {
     let left = Clarification::MAX_ASKED.saturating_sub(interview.clarifications.len());
     let row = |question: Clarification| {

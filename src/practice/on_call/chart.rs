@@ -19,33 +19,39 @@ const NAME_WIDTH: f64 = 66.0;
 const NAME_PITCH: f64 = 14.0;
 const COLOURS: usize = 8;
 
+/// Renders the lag of each partition over time as an SVG chart, with markers at the alert and the fix.
 pub(super) fn lag_chart(chart: &LagChart) -> Html {
     let width = if is_phone() { PHONE_WIDTH } else { DESK_WIDTH };
     let curves = &chart.curves;
+    // At least 1, because the y axis divides by it.
     let highest = curves.iter().flatten().flatten().copied().max().unwrap_or(0).max(1);
     let right = width - NAME_WIDTH;
     let x = |second: u64| right * second as f64 / chart.end_s as f64;
     let y = |lag: u64| BOTTOM - (BOTTOM - TOP) * lag as f64 / highest as f64;
-    let last = |index: usize| curves[index].last().copied().flatten();
+    let last_lag = |index: usize| curves[index].last().copied().flatten();
     let colour = |index: usize| format!("var(--key-{})", index % COLOURS);
 
     // The names stand at the ends of their curves, and are pushed apart where those are close.
     let mut order = Vec::from_iter(0..curves.len());
-    sort_by_key(&mut order, |index| last(*index));
+    sort_by_key(&mut order, |index| last_lag(*index));
     let mut name_y = BOTTOM + NAME_PITCH;
     let names = order.iter().enumerate().map(|(rank, &index)| {
         // The names are placed from the bottom up, and each leaves space for those above it.
         let ceiling = NAME_PITCH * (order.len() - rank) as f64;
-        name_y = y(last(index).unwrap_or(0)).min(name_y - NAME_PITCH).max(ceiling);
+        let curve_end_y = y(last_lag(index).unwrap_or(0));
+        name_y = curve_end_y.min(name_y - NAME_PITCH).max(ceiling);
+        let name = format!("P{index} {}", or_dash(last_lag(index)));
         html! {
             <>
+                // A dot in the curve's colour, and beside it the name, whose baseline is a little below the dot's
+                // centre.
                 <circle cx={px(right + 7.0)} cy={px(name_y)} r="3" fill={colour(index)} />
-                <text x={px(right + 13.0)} y={px(name_y + 4.0)}>{ format!("P{index} {}", or_dash(last(index))) }</text>
+                <text x={px(right + 13.0)} y={px(name_y + 4.0)}>{ name }</text>
             </>
         }
     });
     let lines = curves.iter().enumerate().map(|(index, curve)| {
-        // A scrape without a value ends the line.
+        // A scrape is one reading of the lag. One without a value leaves a gap in the line.
         let scrapes = Vec::from_iter((0..).zip(curve.iter().copied()));
         let parts = scrapes.split(|(_, lag)| lag.is_none()).map(|part| {
             let point = |(scrape, lag): &(u64, Option<u64>)| {

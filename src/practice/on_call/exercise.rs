@@ -76,8 +76,9 @@ struct ExerciseProps {
 /// Shows an incident and asks for its cause, then for a fix. The answer is revealed once a fix has played to its end.
 #[partitura_component::component]
 fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
+    // The run with the last chosen fix, as far as it has played. `None` until a fix is chosen.
     let attempt = use_state(|| None::<Result<IncidentRun, String>>);
-    // The reveal stays while further fixes play.
+    // The answer stays revealed while further fixes play.
     let is_revealed = use_state(|| false);
     let has_all_choices = use_state(|| !exercise.is_beginner);
     let task = use_mut_ref(|| None::<AbortOnDrop>);
@@ -107,6 +108,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     let show_all = has_all_choices.setter();
     let show_all = button("quiet", "all-choices").on(Callback::from(move |_| show_all.set(true)));
     let shown = attempt.as_ref().and_then(|run| run.as_ref().ok()).unwrap_or(&run.0);
+    // `named` is the cause that the user suspects. `on_name` gets it together with the true cause.
     let question = match exercise.named {
         None => causes(&cause_choices, &exercise.on_name.reform(move |named| [named, cause])),
         Some(named) if !*is_revealed => html! {

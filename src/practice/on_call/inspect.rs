@@ -16,6 +16,7 @@ pub(super) struct InspectorProps {
     pub run: SharedRun,
 }
 
+/// Lets the user look into the incident's cluster: a button for each table that they can inspect, and a console.
 #[partitura_component::component]
 pub(super) fn Inspector(InspectorProps { run }: &InspectorProps) -> Html {
     let open = use_state(|| None::<Inspection>);
@@ -53,8 +54,8 @@ fn table(Evidence { caption, head, rows }: &Evidence) -> Html {
     }
 }
 
-/// Runs Kafka's tools on the incident's cluster. The console of a run would stand beside its picture, which gives the
-/// cause away.
+/// Runs Kafka's tools on the incident's cluster. An empty line runs the example. The app's usual console is not used,
+/// because it stands beside the picture, which would give the cause away.
 #[partitura_component::component]
 fn Console(InspectorProps { run }: &InspectorProps) -> Html {
     let field = use_node_ref();

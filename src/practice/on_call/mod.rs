@@ -42,7 +42,8 @@ pub struct OnCallPageProps {
     pub seed: Option<String>,
 }
 
-/// Renders the exercise. The parent remounts it with a new key when `seed` changes.
+/// Renders the on-call exercise for the incident that `seed` generates. The parent remounts it with a new key when
+/// `seed` changes.
 #[partitura_component::component]
 pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     let context = use_run(Pace::Still);
@@ -53,6 +54,7 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     // Without a seed in the URL, choose an incident by what the user has practised, and redirect to it.
     use_effect_with(seed.is_none(), move |is_new| {
         if *is_new {
+            // `is_done` tells which lessons the user has finished.
             let seed = memory.get().0.next_seed(is_done, &mut random());
             address::redirect(&PracticePage::OnCall(Some(seed.to_string())).to_string());
         }

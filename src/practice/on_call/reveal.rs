@@ -34,7 +34,8 @@ fn picture_size() -> (f64, f64) {
     if is_phone() { PHONE } else { DESK }
 }
 
-/// Plays the incident again with all that a picture needs, and draws the moment of its inspection.
+/// Plays the incident again, as a run that can be drawn, and returns its picture at the moment at which the user has
+/// inspected it. The picture includes the detail that shows the cause.
 async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
     const STEP_US: u64 = 1_000_000;
     let incident = Incident::from_seed(seed);
@@ -70,7 +71,7 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
         Loaded::Ready(drawn) => drawn.as_ref().as_ref().map(|drawn| picture(drawn, "Before the fix")),
         Loaded::Waiting | Loaded::Failed(..) => None,
     };
-    // The picture comes late, and must not push the buttons away from under a finger.
+    // The picture's space is reserved, because it comes late and must not push the buttons away from under a finger.
     let (width, height) = picture_size();
     let cause = run.0.incident.cause;
     let facts = cause.row();

@@ -8,6 +8,7 @@ use partitura_lesson::ViewId;
 use partitura_scene::choices::ClientsPicture;
 use yew::prelude::*;
 
+/// The view *Clients*, with buttons that choose one of its pictures. Until the user does, the run's setup decides.
 #[partitura_component::component]
 pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);

@@ -102,6 +102,7 @@ impl Canvases {
     /// side has had a moment ago.
     pub(super) fn add(&self, side: Option<Side>) -> Rc<RefCell<Canvas>> {
         let mut all = self.all.borrow_mut();
+        // The newest canvas of the same side. A preview has no side, and does not fade in.
         let before = all
             .iter()
             .rfind(|canvas| side.is_some() && canvas.borrow().side == side);

@@ -12,11 +12,12 @@ use partitura_run::{RecordName, Side};
 use partitura_scene::lesson::tap;
 use partitura_scene::target::Target;
 
-/// Handles a click in a picture. Inside a part of the design board, it opens that part's card, which links to the menu
-/// of the clicked element.
+/// Handles a click in a picture. On the design board, a click inside a part of the design opens that part's card, which
+/// links to the menu of the clicked element. Any other click has its usual effect.
 pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     // Most of the element must lie inside the part. So a region, which surrounds several parts, belongs to none.
-    let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > choice.rect.w * choice.rect.h;
+    let element_area = choice.rect.w * choice.rect.h;
+    let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > element_area;
     let target = choice.click.target;
     // A right click and a click on a record work as they do outside the board.
     let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
@@ -40,7 +41,9 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: PictureClick) {
     board::choose_part(context, part, open_menu);
 }
 
-/// Handles a click outside the design board. A second click on a key, a record or a replica's files deselects it.
+/// Carries out the usual effect of a click in a picture: selects the element, opens its menu at the position `at`, or
+/// opens the view that it leads to. `is_menu` is true for a right click. A second click on a key, a record or a
+/// replica's files deselects it.
 fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu, .. }: PictureClick) {
     let choices = context.dispatch::<PictureChoices>();
     let palette = context.shown(side).palette.clone();
@@ -68,7 +71,7 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
         (Some(Target::Replicas(partition)), _) => choices.reduce_mut(|own| own.choices.replicas = partition),
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),
         (Some(target), _) if is_menu => menu(target),
-        // A slide has no panel, and no bar that leads back.
+        // A slide has no panel to show causes in, and no bar that leads back from another view.
         (Some(Target::Cause(_)) | None, _) if is_presenting => {}
         (Some(Target::Cause(event)), _) => show_causes_by_id(context, event),
         // The element leads to another view.

@@ -21,15 +21,14 @@ pub fn svg(context: &RunContext) -> String {
     // A still is one side's picture without its animations. Its captions are the status line, and the news beside it.
     let still = |(side, _)| {
         let still = shown.of(side)?.still();
-        Some(
-            match StatusLine::from_playback(&page.playback, side, &context.shown(side).symptoms) {
-                Some(line) => line
-                    .beside
-                    .iter()
-                    .fold(still.with_caption(&line.text), |still, news| still.with_caption(news)),
-                None => still,
-            },
-        )
+        let Some(line) = StatusLine::from_playback(&page.playback, side, &context.shown(side).symptoms) else {
+            return Some(still);
+        };
+        let still = still.with_caption(&line.text);
+        Some(match &line.beside {
+            Some(news) => still.with_caption(news),
+            None => still,
+        })
     };
     let stills: Vec<_> = runs.filter_map(still).collect();
     let is_light = gloo::utils::document_element().get_attribute("data-theme").as_deref() == Some("light");
@@ -55,6 +54,7 @@ pub async fn copy(svg: String) -> bool {
     }
 }
 
+/// Draws an SVG file on a canvas, at `PIXEL_RATIO` times its size, and returns the result as a PNG `Blob`.
 async fn rasterised(svg: String) -> Result<JsValue, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(&svg)));
@@ -66,6 +66,7 @@ async fn rasterised(svg: String) -> Result<JsValue, JsValue> {
     let width = canvas.width().into();
     let height = canvas.height().into();
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    // `to_blob` takes a callback, so a promise wraps it.
     let blob = Promise::new(&mut |resolve, reject| {
         if let Err(thrown) = canvas.to_blob(&resolve) {
             let _ = reject.call1(&JsValue::NULL, &thrown);

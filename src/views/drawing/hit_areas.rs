@@ -65,17 +65,18 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
     let host = use_node_ref();
     let hotspots = &props.drawing.hotspots;
     let (width, height) = props.drawing.size;
+    // Tab stops at the area that had the focus last, or else at the first partition, or else at the first area.
     let first = hotspots
         .iter()
         .find(|hotspot| matches!(hotspot.click.target, Some(Target::Partition(_))))
         .or(hotspots.first());
-    // Tab stops at the area that had the focus last, or else at the first partition.
     let tab_stop = hotspots
         .iter()
         .find(|hotspot| hotspot.id == *focused)
         .or(first)
         .map(|hotspot| &hotspot.id);
 
+    // Reports a click on the area that `event` is for. `at` is where a menu would open, and `is_menu` asks for one.
     let choose = {
         let drawing = props.drawing.clone();
         let on_choice = props.on_choice.clone();
@@ -87,11 +88,12 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
             };
             event.prevent_default();
             focused.set(id);
-            // A keyboard event has no pointer position, so the element's corner is used.
-            let beside = element.get_bounding_client_rect();
+            // A keyboard event has no pointer position, or reports (0, 0). A point near the element's lower left corner
+            // is used then.
+            let bounds = element.get_bounding_client_rect();
             let at = at
                 .filter(|at| *at != (0.0, 0.0))
-                .unwrap_or((beside.left() + 12.0, beside.bottom()));
+                .unwrap_or((bounds.left() + 12.0, bounds.bottom()));
             on_choice.emit(PictureClick {
                 click: hotspot.click.clone(),
                 rect: hotspot.rect,
@@ -121,7 +123,8 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
                 return;
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
-                choose(&event, None, event.shift_key());
+                let is_menu = event.shift_key();
+                choose(&event, None, is_menu);
             } else if let Some(step) = ArrowKey::named(&event.key()) {
                 if let Some(next) = drawing.neighbour(&id, step) {
                     focused.set(drawing.hotspots[next].id.clone());
@@ -141,7 +144,7 @@ pub fn HitAreas(props: &HitAreasProps) -> Html {
         let hovered = hovered.clone();
         Callback::from(move |event: Event| hovered.set(id_of(&event)))
     };
-    let mouse_over = hover(|event| Some(thing_of(event)?.1));
+    let mouse_over = hover(|event| thing_of(event).map(|(_, id)| id));
     let leave = hover(|_| None);
     let keyboard_focus = hover(|event| {
         thing_of(event)
@@ -197,6 +200,8 @@ struct AreaProps {
     label_revision: Option<u64>,
 }
 
+/// The transparent rectangle over one element of a picture, with its label for screen readers. `is_stop` makes it the
+/// picture's tab stop.
 #[partitura_component::component]
 fn Area(props: &AreaProps) -> Html {
     let AreaProps { hotspot, is_stop, .. } = props;
@@ -244,11 +249,12 @@ fn tip(hotspot: &Hotspot, (width, height): (f64, f64)) -> Html {
     /// On a tall element, the tooltip stays within this distance of its top.
     const MAX_OFFSET: f64 = 120.0;
     let margin = WIDTH / 2.0 + GAP;
-    let left = hotspot.rect.centre().x.clamp(margin, (width - margin).max(margin));
+    // The x of the tooltip's centre, which keeps it inside the picture. The `max` is for a picture that is narrower.
+    let centre_x = hotspot.rect.centre().x.clamp(margin, (width - margin).max(margin));
     let end = hotspot.rect.bottom().min(hotspot.rect.y + MAX_OFFSET);
     let above = end + HEIGHT > height;
     let top = if above { hotspot.rect.y - GAP } else { end + GAP };
-    let style = format!("left:{left:.0}px;top:{top:.0}px;width:{WIDTH}px");
+    let style = format!("left:{centre_x:.0}px;top:{top:.0}px;width:{WIDTH}px");
     let class = classes!("stage-tip", above.then_some("above"));
     html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &hotspot.description }{ &hotspot.metrics }</div> }
 }

@@ -87,16 +87,18 @@ impl CanvasPen {
     pub(super) fn paint(&mut self, frame: &[&FrameShape]) {
         let (width, height) = self.surroundings.size;
         self.context.clear_rect(0.0, 0.0, width + 1.0, height + 1.0);
+        // Consecutive shapes with the same clip rectangle are painted together, so that it is set only once.
         for shapes in frame.chunk_by(|a, b| a.clip == b.clip) {
             let Some(clip) = shapes[0].clip else {
-                shapes.iter().for_each(|shape| self.shape(shape, 0.0));
+                let left = 0.0;
+                shapes.iter().for_each(|shape| self.shape(shape, left));
                 continue;
             };
             // `restore` resets the canvas's settings, so their cache is reset with them.
             let outside = self.settings.clone();
             self.context.save();
             self.context.begin_path();
-            // An edge between two pixels would need a mask, which is slow.
+            // The clip is rounded to whole pixels. An edge between two pixels would need a mask, which is slow.
             let (left, right) = (clip.x.round(), clip.right().round());
             self.context.rect(left, clip.y.floor(), right - left, clip.h.ceil());
             self.context.clip();
@@ -109,9 +111,10 @@ impl CanvasPen {
         }
     }
 
-    /// Paints a shape, of which nothing is visible before the x `left`.
+    /// Paints a shape. `left` is the left edge of the visible area, so what ends before it may be skipped.
     fn shape(&mut self, frame_shape: &FrameShape, left: f64) {
-        // Each is an ink and, while the shape changes its colour, a second ink with its percentage of the mix.
+        // `inks()` lists the fill colour, then the stroke colour. While a shape changes colour, its own ink is mixed
+        // with a percentage of the other one.
         let [fill, stroke] = [0, 1].map(|index| {
             let own = frame_shape.shape.inks()[index]?;
             let other = frame_shape
@@ -164,13 +167,15 @@ impl CanvasPen {
         }
     }
 
+    /// Paints a text. Sets the canvas's font and alignment only if they differ from those of the previous text.
     fn write(&mut self, label: &Label) {
         // The font size is rounded to quarter pixels, so that nearly equal sizes do not set the font again.
         let quarters = (4.0 * label.size).round() as u32;
         if changes(&mut self.settings.font, (quarters, label.strong, label.mono)) {
             let weight = if label.strong { 600 } else { 400 };
             let (whole, hundredths) = (quarters / 4, quarters % 4 * 25);
-            let family = &self.families[usize::from(label.mono)];
+            let [sans, mono] = &self.families;
+            let family = if label.mono { mono } else { sans };
             self.context
                 .set_font(&format!("{weight} {whole}.{hundredths}px {family}"));
         }
@@ -184,7 +189,8 @@ impl CanvasPen {
         let _ = self.context.fill_text(&label.text, label.at.x, label.at.y);
     }
 
-    /// Paints an outline. Rectangles that end before the x `left` may be left out.
+    /// Fills and strokes an outline, in the colours that are already set. `left` is the left edge of the visible area,
+    /// so rectangles that end before it may be skipped.
     fn fill_and_stroke(&mut self, outline: &Outline, paint: &Paint, left: f64) {
         let context = &self.context;
         // Filling square-cornered rectangles one by one is much faster than filling one path with all of them.

@@ -34,6 +34,8 @@ pub struct DrawnPictureProps {
     pub is_preview: bool,
 }
 
+/// Draws a view of one run on two canvases, one for the shapes that stand still and one for those that move. Adds the
+/// hit areas, the highlights, and a description for screen readers.
 #[partitura_component::component]
 pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let side = props.side;
@@ -72,6 +74,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             return Html::default();
         };
 
+        // Lay out the view. The animator keeps the drawing, and the frame loop paints it.
         let shown = context.shown_now(side);
         let (described_ms, description) = &mut *described.borrow_mut();
         let is_playing = playback.is_playing();
@@ -91,6 +94,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             *described_ms = now_ms();
             *description = drawing.sentences.join(" ").into();
         }
+        // Clicks and exports need the drawing that is on the screen.
         context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
         let summary_id = match side {
             _ if props.is_preview => "live-summary",

@@ -31,6 +31,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
             ..Choices::default()
         };
     }
+    // The pictures can only show a key that is text.
     let key = page
         .layout
         .key

@@ -17,6 +17,7 @@ pub(super) struct AttemptListProps {
     pub name: RecordName,
 }
 
+/// Lists each attempt to process the record `name`, with its topic and result. A dead letter gets a *Redrive* button.
 #[partitura_component::component]
 pub(super) fn AttemptList(AttemptListProps { side, name }: &AttemptListProps) -> Html {
     let context = use_run(Pace::Panel);

@@ -13,6 +13,7 @@ use partitura_scene::real_clients::has_only_real_producers;
 use tools::FlowTools;
 use yew::prelude::*;
 
+/// The view *Flow*: its picture, the attempts of the selected record, and the toolbar.
 #[partitura_component::component]
 pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);

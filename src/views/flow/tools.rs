@@ -21,6 +21,8 @@ pub(super) struct FlowToolsProps {
     pub has_poison: bool,
 }
 
+/// The toolbar of *Flow*: a field that shows where a key goes and sends it, and buttons for share groups, dead letters
+/// and the view *Clients*.
 #[partitura_component::component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
@@ -39,6 +41,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let onsubmit = context.callback(|context, event: SubmitEvent| {
         event.prevent_default();
         let key = context.read().layout.key.clone().map(|(key, _)| key);
+        // The record's value repeats its key.
         if let Some(value) = key.clone() {
             context.execute(Intent::Act(Command::Send {
                 key,
@@ -57,6 +60,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     };
     let share_group = |name: &String| {
         let is_shown = props.chosen_group.as_ref() == Some(name);
+        // A second press deselects the share group.
         let group = if is_shown { None } else { Some(name.clone()) };
         let show = context.on_change(move |page, _| {
             let topic = page.playback.run().selection().topic.clone();
@@ -66,6 +70,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
         let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");
         toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
     };
+    // `None` redrives all dead letters.
     let redrive = context.on_intent().reform(|_| Intent::Act(Command::Redrive(None)));
     let fix = (context.on_intent()).reform(|_| Intent::Set(Setting::POISON, "none".to_owned()));
 

@@ -43,11 +43,13 @@ fn update(context: &RunContext, msg: Msg) {
     }
 }
 
+/// The view *Groups*: the metrics of a consumer group, a chart of who has owned which partition, and the tables of
+/// Kafka's tool.
 #[partitura_component::component]
 pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    // This is not a preview, so it follows the user's selections.
-    let choices = use_choices(false);
+    let is_preview = false;
+    let choices = use_choices(is_preview);
     let host = use_node_ref();
     let size = use_size(host.clone());
     let page = context.read();
@@ -82,6 +84,8 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     }
 }
 
+/// Renders the buttons that choose the lanes and the time span of the chart of partition owners. Each choice is its
+/// label, whether it is selected, and its click handler.
 fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>) -> Html {
     let lane_choice = |name, lanes| {
         let choose = on.reform(move |_: MouseEvent| Msg::Chart(lanes, window));
@@ -91,9 +95,9 @@ fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>)
         lane_choice("by member", ChartLanes::Members),
         lane_choice("by partition", ChartLanes::Partitions),
     ];
-    let windows = ChartWindow::ALL.map(|(one, name)| {
-        let choose = on.reform(move |_: MouseEvent| Msg::Chart(shown, one));
-        (name, one == window, choose)
+    let windows = ChartWindow::ALL.map(|(option, name)| {
+        let choose = on.reform(move |_: MouseEvent| Msg::Chart(shown, option));
+        (name, option == window, choose)
     });
     html! {
         <div class="groups-bar">
@@ -180,7 +184,8 @@ fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Renders the output of a Kafka tool as a table, below the command that prints it.
+/// Renders the output of a Kafka tool as a table, below the command that prints it. `lags` has the lag in time of each
+/// row, which becomes an extra column.
 fn table(
     command: String,
     id: &'static str,

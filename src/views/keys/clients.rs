@@ -16,6 +16,7 @@ impl Explorer {
         let find =
             |event: InputEvent| ExplorerMsg::FindClient(event.target_unchecked_into::<HtmlInputElement>().value());
         let rows = clients::table(key, n, &self.wanted_client);
+        // While the user searches for a client, the matching rows are expanded.
         let is_open = !self.wanted_client.trim().is_empty();
         html! {
             <section class="keys-clients" aria-label="The same key in every client" data-testid="keys-clients">
@@ -49,6 +50,8 @@ impl Explorer {
     }
 }
 
+/// Renders a partition, and in an expandable list the client libraries that put the key there. The row stands out if
+/// Java's client chooses another partition.
 fn partition_row(row: &ClientPartitionRow, is_open: bool) -> Html {
     let class = if row.is_javas {
         "keys-placement"
@@ -115,6 +118,7 @@ fn one_topic_part(n: u32) -> Html {
 
 /// Renders the client libraries that can be members of the same consumer group.
 fn one_group_part() -> Html {
+    // Each client with the error that it reports when a group refuses it, if that was measured.
     let refused = consumer_groups::MEMBERS
         .iter()
         .filter_map(|member| Some((member.name, member.refused?)));
@@ -128,7 +132,7 @@ fn one_group_part() -> Html {
             }) }</dl>
             <p>{ consumer_groups::ABOUT_NEW_PROTOCOL }</p>
             <p>{ "What a refused client reports:" }</p>
-            <dl>{ for refused.map(|(name, seen)| html! { <><dt>{ name }</dt><dd>{ seen }</dd></> }) }</dl>
+            <dl>{ for refused.map(|(name, error)| html! { <><dt>{ name }</dt><dd>{ error }</dd></> }) }</dl>
         </details>
     }
 }

@@ -85,7 +85,8 @@ pub(super) struct ImportedData {
 }
 
 impl ImportedData {
-    /// Analyses an import. `chosen` is the partitioner that the user has chosen, if any.
+    /// Analyses an import. `refusal` says why it cannot be trusted, if so. `chosen` is the partitioner that the user
+    /// has chosen, if any.
     fn new(import: Import, layout: Layout, refusal: Option<Refusal>, chosen: Option<ClientHash>) -> Self {
         let first_records = FirstRecord::all(&import);
         let topics = import.topics.clone();
@@ -105,6 +106,7 @@ impl ImportedData {
             import,
             layout,
         };
+        // Applies the partitioner to the keys, and fills in `effects`.
         own.choose(chosen);
         own
     }
@@ -252,6 +254,7 @@ impl Explorer {
         self.reading = Some(ImportTask::start(origin.clone(), choice, on_update));
     }
 
+    /// Stores the progress of the running import, or ends it with its error or its data.
     fn on_import_update(&mut self, update: ImportUpdate) {
         match update {
             ImportUpdate::Progress(read_bytes, total_bytes, rows) => self.progress = (read_bytes, total_bytes, rows),
@@ -271,6 +274,7 @@ impl Explorer {
                 self.reading = None;
                 // An import with a given layout makes no guess, so the earlier guess stays.
                 self.guess = guess.or(self.guess.take());
+                // A refusal is shown with its own reason.
                 self.problem = if refusal.is_none() {
                     use_own::problem(&import, &layout)
                 } else {
@@ -318,9 +322,11 @@ impl Component for Explorer {
         is_other_load || props.typed != old.typed
     }
 
+    /// Handles a message, recomputes the load of the partitions, and returns whether to render again. `own` is the data
+    /// that the user has imported. A closed view is not rendered.
     fn update(&mut self, ctx: &Context<Self>, msg: ExplorerMsg) -> bool {
         let props = ctx.props();
-        // An arm returns early if it leaves the metrics as they are. A key only goes to the parent, which owns it.
+        // An arm returns early if it leaves the load as it is. The typed key only goes to the parent, which owns it.
         match msg {
             ExplorerMsg::Key(key) => {
                 props.on_key.emit((key, self.encoding));
@@ -338,6 +344,7 @@ impl Component for Explorer {
                 self.choose_partition_count(count.clamp(1, MAX_PARTITIONS), props);
             }
             ExplorerMsg::AsInRun => self.choose_partition_count(props.run.partitions, props),
+            // The target of the what-if change defaults to twice the count, so its limit is twice as high.
             ExplorerMsg::To(target) => self.to = Some(target.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
             ExplorerMsg::Partitioner(chosen) => {
@@ -377,6 +384,7 @@ impl Component for Explorer {
                 self.origin = None;
                 self.problem = None;
             }
+            // Makes the imported keys the workload of the run.
             ExplorerMsg::Use => {
                 if let Some(own) = &self.own {
                     let partitions = self.partitions.or(own.partitions());
@@ -384,6 +392,7 @@ impl Component for Explorer {
                 }
                 return false;
             }
+            // Carries out the what-if change in the run.
             ExplorerMsg::Play => {
                 let to = self.target_partition_count(props) as u16;
                 props.on_play.emit(Intent::Act(Command::AddPartitions(to)));
@@ -394,6 +403,7 @@ impl Component for Explorer {
         props.open
     }
 
+    /// Renders the three columns of *Keys*, which accept a dropped file or text. Renders nothing while it is closed.
     fn view(&self, ctx: &Context<Self>) -> Html {
         if !ctx.props().open {
             return never_empty(Html::default());

@@ -152,10 +152,12 @@ async fn import_rows(
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
     }
     let mut chunk = origin.chunk(0).await?;
+    // The layout is detected from the first bytes. `source` says whether the user has chosen where the key is.
     let start = chunk[..chunk.len().min(START_BYTES)].to_vec();
     let source = choice.source();
     let (layout, guess) = choice.layout(&start);
 
+    // The data is read in chunks, and parsed in small pieces, so that the import can yield after each time slice.
     let mut importer = Importer::new(layout.clone());
     let mut from = 0;
     let mut slice_start_ms = now();
@@ -186,6 +188,7 @@ async fn import_rows(
     }
 
     let import = importer.finish();
+    // An import that may have misread the data comes with the reason to refuse it.
     let refusal = check(&start, &layout, source, &import).err();
     Ok(ImportUpdate::Done(Box::new(FinishedImport {
         import,

@@ -25,6 +25,8 @@ impl FirstRecord {
     }
 }
 
+/// Renders what helps the user to check an import: why it was refused, how its first records were read, and a warning
+/// if it is a biased sample.
 pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html {
     html! {
         <>
@@ -39,6 +41,7 @@ pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html
                     }) }
                 </dl>
             }
+            // If only the topic has to be chosen, the drop-down list of topics is the next step.
             if let Some(refusal) = data.refusal.as_ref().filter(|refusal| !refusal.problem.needs_topic()) {
                 { next_steps(ctx, data, refusal) }
             }

@@ -23,9 +23,10 @@ use yew::prelude::*;
 /// Renders the *Keys* view, or nothing while another view is open.
 #[partitura_component::component]
 pub fn KeysView() -> Html {
-    // A pace says how often the component renders again. A closed view does not follow the run.
+    // A pace says how often the component renders again. It follows the run only while the view is open.
     let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
     let context = use_run(if is_open { Pace::Controls } else { Pace::Still });
+    // The run's keys and their weights. They outlast closing the view, so that `Explorer` stays mounted with its data.
     let cached_load = use_mut_ref(|| None::<Rc<RunLoad>>);
     let page = context.read();
     let mut cached_load = cached_load.borrow_mut();

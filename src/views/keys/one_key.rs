@@ -66,8 +66,7 @@ impl Explorer {
         }
     }
 
-    /// Renders the menu for the key's encoding. Of the two labels of an encoding, the first is the one for a single
-    /// key.
+    /// Renders the drop-down list for the encoding of the typed key.
     fn written_as(&self, ctx: &Context<Self>) -> Html {
         let chosen = ctx.link().callback(|event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
@@ -79,6 +78,7 @@ impl Explorer {
                 <select class="field" data-testid="keys-as" onchange={chosen}>
                     { for KeyEncoding::ALL.map(|encoding| html! {
                         <option value={encoding.name()} selected={encoding == self.encoding}>
+                            // The first name is the one for a single key.
                             { encoding_names(encoding)[0] }
                         </option>
                     }) }
@@ -92,6 +92,7 @@ impl Explorer {
         let hash = murmur2(key);
         let positive = to_positive(hash);
         let is_text = self.encoding == KeyEncoding::Text;
+        // The first characters or bytes of the key, each with its hex code, and how many the key has in all.
         let (shown, all) = if is_text {
             (glyphs(&self.key, SHOWN), self.key.chars().count())
         } else {
@@ -102,7 +103,7 @@ impl Explorer {
             let class = if glyph.hex.len() > 1 { "wide" } else { "" };
             html! { <li {class}><b>{ glyph.shown }</b><span class="mono">{ glyph.hex.join(" ") }</span></li> }
         };
-        // Numbers and UUIDs have no schema.
+        // Only a key given as raw bytes can start with a Schema Registry id.
         let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
         let schema = if is_raw { schema_id(key) } else { None };
         html! {

@@ -17,7 +17,8 @@ use yew::{Context, Html, InputEvent, TargetCast, html};
 const LONG: usize = 100_000;
 
 impl Explorer {
-    /// Renders the controls and the summary of the import, above the metrics.
+    /// Renders the controls that import the user's own keys, and a summary of what was read. An import that was refused
+    /// as a misreading gets only the controls that can correct it.
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
             <div class="keys-source">
@@ -121,6 +122,7 @@ impl Explorer {
             layout.key_form.encoding = encoding;
             ExplorerMsg::Read(LayoutChoice::By(Box::new(layout)))
         });
+        // Returns the handler of a list of fields. It stores the chosen field with `set`, and reads the data again.
         let on_field = |set: fn(&mut Layout, Option<Field>)| {
             let layout = layout.clone();
             let fields = fields.to_vec();
@@ -129,7 +131,8 @@ impl Explorer {
                 let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
                 let mut layout = layout.clone();
                 set(&mut layout, field.map(|field| field.field.clone()));
-                // The field that was guessed to be the value may just have become the key.
+                // The field that was guessed to be the value may just have become the key. There is no value field
+                // then.
                 layout.value.take_if(|value| *value == layout.key);
                 ExplorerMsg::Read(LayoutChoice::Fields(Box::new(layout)))
             })
@@ -171,6 +174,7 @@ impl Explorer {
                     </label>
                 }
                 if layout.format != Format::List {
+                    // The key is required. The weight and the time are optional.
                     { picker("Key", "keys-column", Some(&layout.key), false, |layout, field| {
                         if let Some(field) = field { layout.key = field }
                     }) }
@@ -208,6 +212,7 @@ impl Explorer {
         }
     }
 
+    /// Renders the drop-down list that chooses the partitioner for the imported keys.
     fn partitioner_choice(&self, ctx: &Context<Self>, own: &ImportedData) -> Html {
         let on_change = ctx.link().callback(|event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
@@ -267,6 +272,7 @@ impl Explorer {
     }
 }
 
+/// Renders the drop-down list that chooses which topic of the imported data is read.
 fn topic_choice(ctx: &Context<Explorer>, own: &ImportedData) -> Html {
     let layout = own.layout.clone();
     let on_change = ctx.link().callback(move |event: Event| {
@@ -289,6 +295,7 @@ fn topic_choice(ctx: &Context<Explorer>, own: &ImportedData) -> Html {
     }
 }
 
+/// Renders the text area into which the user pastes or types keys.
 fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
     let on_input = |event: InputEvent| ExplorerMsg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let on_paste = ctx.link().batch_callback(|event: Event| {
@@ -319,6 +326,7 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
     }
 }
 
+/// Renders what an import has read, which clients wrote it, and the rows that could not be parsed.
 fn summary(own: &ImportedData) -> Html {
     let bad = &own.import.bad;
     let rows = bad.shown().iter().map(|row| {
@@ -369,6 +377,7 @@ fn format_names() -> impl Iterator<Item = &'static str> {
 
 /// Returns the position of `format` in the drop-down list of formats.
 fn format_index(format: &Format) -> usize {
+    // All JSON formats of several lines share one entry.
     let is_same = |known: &Format| match (known, format) {
         (Format::Json(_), Format::Json(_)) => true,
         _ => known == format,

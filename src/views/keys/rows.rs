@@ -26,14 +26,17 @@ impl Explorer {
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let n = self.partition_count(ctx.props());
-        let run = props.run.partitions;
+        let run_count = props.run.partitions;
         // The partition of the typed key with `n` partitions, and with as many as the run has.
-        let (here, in_run) = self.key_move(props, n, run.max(1)).unzip();
-        let before = if n == run {
+        let (here, in_run) = self.key_move(props, n, run_count.max(1)).unzip();
+        // If the counts differ, the rows also mark where the key was with the run's count.
+        let before = if n == run_count {
             None
         } else {
-            in_run.map(|partition| (partition, run))
+            in_run.map(|partition| (partition, run_count))
         };
+        // The run's symptoms apply only to its own keys and partition count.
+        let is_of_run = n == run_count && !self.is_own;
         let set = ctx.link().callback(ExplorerMsg::Partitions);
         html! {
             <main class="keys-middle">
@@ -49,16 +52,16 @@ impl Explorer {
                     <div class="keys-count">
                         { stepper("Partitions", "keys-n", n, MAX_PARTITIONS, &set) }
                         <p class="keys-of-run">
-                            if n == run {
+                            if n == run_count {
                                 { "as in the run" }
                             } else {
                                 { button("", "keys-as-in-run").on(ctx.link().callback(|_| ExplorerMsg::AsInRun))
-                                    .text(format!("Use the run’s {run}")) }
+                                    .text(format!("Use the run’s {run_count}")) }
                             }
                         </p>
                     </div>
                 </header>
-                { rows(&self.metrics, &self.key, here, before, n == run && !self.is_own) }
+                { rows(&self.metrics, &self.key, here, before, is_of_run) }
                 { self.changing(ctx) }
                 { without_key() }
             </main>
@@ -110,8 +113,8 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
     html! { <RecordChip mark={tile.clone()} round=true title={title.to_owned()} /> }
 }
 
-/// Renders a row for each partition. `here` is the key's partition. `before` is its partition in the run, with the
-/// run's partition count. If `is_of_run`, the rows also show the run's symptoms.
+/// Renders a row for each partition. `here` is the partition of the typed `key`. If the run has another partition
+/// count, `before` is the key's partition there, and that count. If `is_of_run`, the rows also show the run's symptoms.
 fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
     let many = metrics.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
@@ -133,8 +136,8 @@ fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32
     }
 }
 
-/// Renders the row of one partition. `here` says whether the typed key is in it. `was` has the run's partition count if
-/// the key is in it only with that count. With `many` rows, each is compact.
+/// Renders the load of one partition. `here` says whether the typed key is in it. If the key is elsewhere now, but is
+/// here with the run's partition count, `was` is that count. With `many` rows, each is compact.
 fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
     let heat = match row.heat {
         Heat::Cool => "",
@@ -150,6 +153,7 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
             <span class="keys-p">{ "P" }{ index }</span>
             <span class="mono keys-share">{ &row.share }</span>
             <span class="keys-bar"><i style={format!("width: {}%", row.bar)}></i></span>
+            // The share as a multiple of a fair share.
             <span class="keys-over mono">{ &row.over }<small>{ heat }</small></span>
             if many {
                 if here { <span class="keys-here">{ key }</span> }
@@ -198,6 +202,7 @@ impl Explorer {
             .is_some_and(|own| !own.import.keys.is_empty() || !own.import.key_partitions.is_empty())
     }
 
+    /// Renders how skewed the load is, and the table of the busiest keys.
     fn metrics_part(&self, ctx: &Context<Self>) -> Html {
         let metrics = &self.metrics;
         let more = metrics.keys.saturating_sub(metrics.top.len() as u64);
@@ -241,6 +246,7 @@ fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> TableRow {
     ])
 }
 
+/// Renders how many keys the run sends, and with which distribution.
 fn of_run(ctx: &Context<Explorer>) -> Html {
     let run = &ctx.props().run;
     html! {
@@ -286,6 +292,7 @@ impl Explorer {
                     <MetricDisplay name="Load that moves" value={change.load_part.clone()} />
                     <MetricDisplay name="Your key" value={typed_key_move} value_id="keys-yours" />
                 </dl>
+                // What the change does to order, joins and state stores, and why that many keys move.
                 <p>{ &change.breaks }</p>
                 if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }
                 if !change.rows.is_empty() {
@@ -305,6 +312,7 @@ impl Explorer {
     /// is disabled.
     fn play(&self, ctx: &Context<Self>, target_count: u32) -> Html {
         let run_count = ctx.props().run.partitions;
+        // The limit of the setting `partitions`, which is always a number.
         let max_count = match Setting::PARTITIONS.kind {
             SettingKind::Number { max, .. } => max as u32,
             _ => run_count,

@@ -23,6 +23,8 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     }
 }
 
+/// The tools below the view *Log*: buttons for the commands that each writer accepts, and a table of the files of the
+/// selected replica.
 #[partitura_component::component]
 fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));

@@ -12,6 +12,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::views::{DRAWN_VIEWS, DrawnView};
 use yew::prelude::*;
 
+/// The view *System* or one of its detail views, with its toolbar and, for a design, the tools of the board.
 #[partitura_component::component]
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
@@ -22,6 +23,7 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
         <div class="drawing" data-testid={view.name()}>
             if page.has_picture_tools() {
                 <DrawingHeader {side}>
+                    // A mock interview has only the tools that a candidate needs.
                     if !page.is_interview() { { tools(&context, view, side) } }
                     if is_board { <p class="board-invitation">{ "Click a part to change or connect it." }</p> }
                 </DrawingHeader>
@@ -40,6 +42,7 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     let detail_views = DRAWN_VIEWS
         .iter()
         .filter(|view| view.id != ViewId::System && view.id.main_view() == ViewId::System);
+    // A detail view is offered if the run has something to show in it, or if it is open already.
     let detail_views = detail_views.filter(|view| view.id == open || (view.applies)(world));
     let view_button = |&DrawnView { id: view, about, .. }: &DrawnView| {
         button("quiet", format!("open-{}", view.name()))
