@@ -108,6 +108,7 @@ fn subjects(index: &DeValue) -> Outcome<String> {
     Ok(code + "];")
 }
 
+/// Generates the source of one `ListedLesson` from its entry in the index. `words` are its search keywords.
 fn listed_lesson(id: &str, lesson: &DeValue) -> Outcome<String> {
     let question = question(lesson);
     let term = text(lesson, "term")?;

@@ -114,7 +114,7 @@ impl Chooser<'_> {
     /// Builds a choice among `options`. If none matches the current settings, the current value is added to them.
     pub(super) fn one_of(&self, label: &'static str, mut options: Vec<ChoiceOption>) -> Choice {
         // An option is a list of settings with their values. The first is the main setting of the choice.
-        let setting = options[0].values[0].0;
+        let (setting, _) = options[0].values[0];
         let is_current = |option: &ChoiceOption| {
             option
                 .values

@@ -49,6 +49,7 @@ impl Chooser<'_> {
     /// Returns the choice of the record key, worded for the subject of the challenge.
     fn key(&self) -> Choice {
         let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
+        // The first key of a workload is the hot one.
         let hottest = self.setup.topics[self.home].workload.keys.first();
         // The values are key rules: `salt:SHARDS`, `salt:SHARDS:ONLY_THIS_KEY` and `compound:PART:DISTINCT_VALUES`.
         let mut keys = vec![
@@ -61,12 +62,14 @@ impl Chooser<'_> {
                 format!("salt:16:{key}"),
             ));
         }
+        // A compound key adds a second field, which must differ from the subject.
         let part = if subject == "user" { "device" } else { "user" };
         keys.push((format!("the {subject} and the {part}"), format!("compound:{part}:1000")));
         keys.push(("none".to_owned(), "none".to_owned()));
         self.list("Key", Setting::KEY, &keys)
     }
 
+    /// Returns the choices of a topic's producers, the most important first.
     fn of_producers(&self) -> Vec<Choice> {
         let rates = [1, 20, 200, 1_000, 10_000].map(|rate| (format!("{} a second", grouped(rate)), rate.to_string()));
         let spread = [
@@ -102,6 +105,7 @@ impl Chooser<'_> {
         self.list("A write is acknowledged when", Setting::ACKS, &acks)
     }
 
+    /// Returns the choices of a service that writes both to its database and to Kafka.
     fn of_service(&self) -> Vec<Choice> {
         let writes = [
             ("its database, then Kafka", "database-first"),
@@ -109,6 +113,7 @@ impl Chooser<'_> {
             ("an outbox, which Connect publishes", "outbox"),
         ];
         let mut choices = vec![self.list("It writes", Setting::SERVICE_WRITES, &writes)];
+        // With an outbox, Connect writes to Kafka in place of the service.
         if self.value(Setting::SERVICE_WRITES) == "outbox" {
             let label = "Connect commits its offset every";
             choices.push(self.times(label, Setting::OFFSET_FLUSH_INTERVAL_MS, &[60_000, 5_000, 1_000]));
@@ -118,6 +123,7 @@ impl Chooser<'_> {
         choices
     }
 
+    /// Returns the choices of a topic, the most important first.
     fn of_topic(&self) -> Vec<Choice> {
         let keep = |label: &str, policy: &str, retention: &str| {
             option(
@@ -215,6 +221,8 @@ impl Chooser<'_> {
         }
 
         choices.extend(self.workers());
+        // A challenge's database says how much time a batch saves. The simulator cannot combine batches with workers or
+        // an output topic.
         if self.challenge.is_some() && application.workers == 1 && !application.has_output() {
             let sizes = [
                 ("one", "1"),
@@ -246,6 +254,7 @@ impl Chooser<'_> {
         choices
     }
 
+    /// Returns the choices of a stream processing step, the most important first.
     fn of_stream_step(&self) -> Vec<Choice> {
         let stream = &self.setup.groups[self.home].application.stream;
         let operations = [
@@ -260,7 +269,8 @@ impl Chooser<'_> {
         ];
 
         let is_count = stream.operation == StreamOperation::Count;
-        if is_count && stream.window_us > 0 {
+        let is_windowed = stream.window_us > 0;
+        if is_count && is_windowed {
             let emits = [
                 ("whenever it changes", "updates"),
                 ("when its window closes", "suppress"),
@@ -318,6 +328,7 @@ impl Chooser<'_> {
         ]
     }
 
+    /// Returns the choice of when the consumers commit their offsets: by hand, or with `enable.auto.commit`.
     fn commit(&self) -> Choice {
         let by_hand = |label: &str, when: &str| {
             option(
@@ -375,11 +386,11 @@ impl Chooser<'_> {
                 &[45_000, 10_000, 6_000],
             );
         }
-        let timeout = |session: u64, heartbeat: u64| {
-            let values = [session, heartbeat].map(|ms| ms.to_string());
+        let timeout = |session_ms: u64, heartbeat_ms: u64| {
+            let values = [session_ms, heartbeat_ms].map(|ms| ms.to_string());
             let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
             ChoiceOption {
-                label: time_exact(session * 1_000),
+                label: time_exact(session_ms * 1_000),
                 values: settings.into_iter().zip(values).collect(),
             }
         };

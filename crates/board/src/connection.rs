@@ -97,9 +97,12 @@ impl ConnectionCandidate {
                 format!("In place of {}.", arrows.join(" and "))
             };
             let edit = Edit::Connect(wanted.clone(), replaced);
+            // The new plan is not needed, only whether it is valid.
             edit.applied_to(plan).map(|_| (edit, note))
         };
 
+        // First replace only the connections that cannot coexist with the new one. If that fails, try replacing the
+        // only input of a group. If both fail, report the first error.
         let existing = || board.connections.iter().cloned();
         let conflicts = existing().filter(|other| wanted.excludes(other)).collect();
         connect_replacing(conflicts).or_else(|error| {

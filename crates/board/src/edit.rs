@@ -72,7 +72,8 @@ impl Edit {
     }
 
     /// Returns the commands that apply this edit to the running system, where `selection` has the part's topic and
-    /// group. `None` if the edit needs a new run, as each does in a challenge. A lesson only grows or shrinks.
+    /// group. `None` if the edit needs a new run, as each does in a challenge. In a lesson, only the number of
+    /// consumers or partitions can change without a new run.
     ///
     /// # Errors
     /// A sentence that says why the running system refuses the values.
@@ -91,7 +92,8 @@ impl Edit {
             .collect();
         let is_resize =
             matches!(values[..], [(setting, _)] if [Setting::CONSUMERS, Setting::PARTITIONS].contains(&setting));
-        // Only the free mode is continuous. In a lesson, any other change replays the script.
+        // The free mode applies a change from now on. A lesson replays its script, to show what the change would have
+        // done.
         if !is_resize && !run.is_continuous() {
             return Ok(None);
         }

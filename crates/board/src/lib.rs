@@ -99,14 +99,17 @@ impl Board {
             ..Self::default()
         };
         let topic_id = |index: usize| PartId::new(PartKind::Topic, &setup.topics[index].name);
+        // Add each topic with its source. A part gets the index of the topic or group that holds its settings.
         for index in 0..setup.topics.len() {
             board.add(topic_id(index), Some(index));
             if let Some(source) = board.source_of(setup, index) {
+                // A challenge provides the sources, so the user cannot rename or remove them.
                 board.add(source.clone(), Some(index)).is_given = challenge.is_some();
                 board.connect(source, topic_id(index));
             }
         }
-        // A spare group is only a placeholder, because a setup needs a group.
+        // Add each group with its inputs and outputs. A spare group is only a placeholder, because a setup needs a
+        // group.
         for (index, group) in setup.groups.iter().enumerate().filter(|(_, group)| !is_spare(group)) {
             let is_step = group.application.stream.operation != StreamOperation::None;
             let kind = if is_step {
@@ -127,6 +130,7 @@ impl Board {
                 board.connect(id, database);
             }
         }
+        // Add the parts that are on the board, but not in the run.
         board.add_loose(setup, challenge);
         board
     }
@@ -142,8 +146,8 @@ impl Board {
         Ok(Self::new(&plan.setup()?, plan.scenario.challenge.as_deref()))
     }
 
-    /// Returns the producers or the service that feed the topic at `index`, if any. Producers without traffic do not
-    /// count if an application or MirrorMaker writes the topic.
+    /// Returns the producers or the service that feed the topic at `index`, if any. Producers with neither traffic nor
+    /// a `client.id` do not count if an application or MirrorMaker writes the topic.
     fn source_of(&self, setup: &Setup, index: usize) -> Option<PartId> {
         let topic = &setup.topics[index];
         // The part is named after its `client.id`, unless that is empty or taken.
@@ -156,8 +160,9 @@ impl Board {
         }
         let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
         let is_derived = written.any(|name| name == topic.name) || setup.systems.regions.is_remote_topic(&topic.name);
-        let has_records = topic.workload.rate.per_second > 0 || !topic.producer.client_id.is_empty();
-        if topic.producers > 0 && (has_records || !is_derived) {
+        let has_traffic = topic.workload.rate.per_second > 0;
+        let is_named = !topic.producer.client_id.is_empty();
+        if topic.producers > 0 && (has_traffic || is_named || !is_derived) {
             Some(PartId::new(PartKind::Producers, name("producers")))
         } else {
             None
@@ -180,6 +185,8 @@ impl Board {
         for part in &loose {
             self.add(PartId::new(part.kind, &part.name), None);
         }
+        // Connect them only now, because one may write to another. An output is stored by name only, so it can be a
+        // database or a topic.
         for part in loose {
             for name in &part.writes {
                 // A database has only one writer, but a topic can have several.

@@ -49,11 +49,13 @@ impl Slot<'_> {
     /// Returns the value of `setting` for this topic or group in the new setup. `old` is the setup that the board was
     /// read from.
     fn value(&self, setting: &'static Setting, old: &Setup, changes: &Changes) -> String {
+        // A value that the user has just chosen for this topic or group comes first.
         if let Some(chosen) = changes.value_of(setting)
             && self.has(changes.chosen_for.as_ref())
         {
             return chosen.clone();
         }
+        // Next is a value that the parts and arrows on the board imply, such as a group's output topic.
         if let Some((_, drawn)) = self.drawn.iter().find(|(own, _)| *own == setting) {
             return drawn.clone();
         }
@@ -99,6 +101,7 @@ impl Changes {
 impl Board {
     /// Builds the plan of this board, starting from the plan `before`. `old` is the setup that the board was read from.
     pub(super) fn plan(&self, before: &Plan, old: &Setup, changes: &Changes) -> Result<Plan, String> {
+        // A design for a challenge has no actions, and may change only the settings that the challenge leaves open.
         let mut plan = if self.is_challenge {
             before.only_settings()
         } else {
@@ -109,22 +112,24 @@ impl Board {
             (changes.chosen.iter()).try_for_each(|(setting, _)| Challenge::check_choice(setting))?;
         }
 
+        // A slot is a topic or a group of the new setup. There is always at least one of each.
         let topics = self.topic_slots(changes);
         let groups = self.group_slots(&topics[0].name);
-        let is_shared = |ScopedSetting { setting, of }: &ScopedSetting| of.is_none() && setting.is_inherited();
+        let is_for_all = |ScopedSetting { setting, of }: &ScopedSetting| of.is_none() && setting.is_inherited();
         // Keep only the values that all topics or groups inherit. The others are derived from the board again below.
-        plan.settings.retain(|(scoped, _)| is_shared(scoped));
+        plan.settings.retain(|(scoped, _)| is_for_all(scoped));
 
         // The settings of the whole run come first, because they name the topics and groups that the others refer to.
         let lists = self.lists(&topics, &groups, old, changes);
-        let shared = configured(&plan.scenario, &plan.settings, plan.seed)?;
+        let inherited_setup = configured(&plan.scenario, &plan.settings, plan.seed)?;
         for setting in Setting::all().filter(|setting| setting.scope() == Scope::Run || setting.is_name()) {
+            // The value comes from the board, else from the edit, else from the old setup.
             let listed = lists.iter().find(|(own, _)| *own == setting);
             let value = listed.map(|(_, value)| value).or(changes.value_of(setting)).cloned();
             let value = value.unwrap_or_else(|| changes.with_new_name(setting, setting.read(old)));
             // Replace a value that the board determines or that has changed. A plan stores only what differs from its
             // scenario.
-            if may_choose(&setting) && (listed.is_some() || value != setting.read(&shared)) {
+            if may_choose(&setting) && (listed.is_some() || value != setting.read(&inherited_setup)) {
                 plan.settings.retain(|(other, _)| other.setting != setting);
                 if value != setting.read(&plan.scenario.setup) {
                     plan.settings.push((setting.into(), value));
@@ -132,7 +137,8 @@ impl Board {
             }
         }
 
-        // Compare with the setup before the challenge imposes its own values, because those could hide a difference.
+        // Then store each value of a topic or group that differs from what it would get anyway. Compare with the setup
+        // before the challenge imposes its own values, because those could hide a difference.
         let mut setup = plan.scenario.setup.clone();
         partitura_engine::setup::apply_all(&plan.settings, &mut setup)?;
         for (scope, slots) in [(Scope::Topic, &topics), (Scope::Group, &groups)] {
@@ -167,6 +173,7 @@ impl Board {
                 .inputs(&topic.id)
                 .find(|id| id.is_source())
                 .and_then(|id| self.part(id));
+            // `drawn` has the settings that follow from what is drawn on the board.
             let mut drawn = Vec::new();
             match source {
                 Some(source) if source.id.kind == PartKind::Producers => {
@@ -261,8 +268,9 @@ impl Board {
         old: &Setup,
         changes: &Changes,
     ) -> Vec<(&'static Setting, String)> {
-        // The lists are separated by commas. A group is `name:consumers`, and an unconnected part is `kind:name`,
-        // followed by `:output` for each part that it writes to.
+        // The first topic and the first group have settings of their own, and the others are in lists separated by
+        // commas. A group is `name:consumers`, and an unconnected part is `kind:name`, followed by `:output` for each
+        // part that it writes to.
         let more_groups = groups[1..].iter().map(|slot| {
             let consumers = slot.value(Setting::CONSUMERS, old, changes);
             format!("{}:{consumers}", slot.name)
@@ -306,7 +314,7 @@ fn carry_over_actions(
     changes: &Changes,
 ) -> Vec<Action> {
     // An action may refer to a topic or a broker that another action creates.
-    let known = with_script(new, actions);
+    let setup_after_actions = with_script(new, actions);
     let readdressed = |action: &Action| {
         let (name, command) = action.command.split();
         let scope = command.fact().scope();
@@ -318,13 +326,14 @@ fn carry_over_actions(
         if scope == Scope::Run {
             return (!is_chosen).then(|| action.clone());
         }
-        // A topic or a group that the run has created is not on the board.
+        // `home` is the old index of the addressed topic or group. One that the run has created has none and is not on
+        // the board, so its action stays as it is.
         let Some(home) = old.addressee(scope, name) else {
             return Some(action.clone());
         };
 
         let slots = if scope == Scope::Group { groups } else { topics };
-        // Most commands for a topic are for its producers.
+        // A command that changes the workload follows the producers, which may now be attached to another topic.
         let is_of_source = Setting::of_command(command).is_some_and(|(setting, _)| setting.area == Area::Workload);
         // Find the slot that now holds the addressed part. The action is dropped if that part was removed.
         let (index, slot) = slots.iter().enumerate().find(|(_, slot)| {
@@ -341,6 +350,6 @@ fn carry_over_actions(
     };
     let moved = actions.iter().filter_map(readdressed);
     moved
-        .filter(|action| check_nodes(&action.command, &known).is_ok())
+        .filter(|action| check_nodes(&action.command, &setup_after_actions).is_ok())
         .collect()
 }

@@ -39,7 +39,9 @@ impl ClassPage {
             ("#class", "new") => Self::Compose(parts.to_owned()),
             ("#class", "worksheet") => Self::Worksheet(parts.to_owned()),
             ("#class", "answers") => Self::Answers(parts.to_owned()),
+            // An address counts the slides from 1, and `Slide` from 0.
             ("#class", "slide") => Self::Slide(parts.parse::<usize>().unwrap_or(1).saturating_sub(1)),
+            // The student's page of the ready-made class.
             ("#class", "student") => Self::Assignment(crate::ready_class::assignment().to_string()),
             ("#class", "mark") => Self::Mark,
             ("#class", _) => Self::Ready,

@@ -49,6 +49,7 @@ impl DesignMarks {
                 .split(['"', ','])
                 .map(numbered)
                 .collect(),
+            // The titles of the interviewer's objections to the design.
             objections: examination
                 .objections
                 .into_iter()

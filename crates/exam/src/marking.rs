@@ -66,8 +66,10 @@ impl Marking {
         self.problems.dedup();
     }
 
+    /// Adds a submission, with the lessons and challenges of its assignment. Its designs are queued for simulation.
     fn take(&mut self, hand_in: StudentSubmission) {
-        for id in Assignment::parse(&hand_in.work.assignment).unwrap_or_default().0 {
+        let Assignment(part_ids) = Assignment::parse(&hand_in.work.assignment).unwrap_or_default();
+        for id in part_ids {
             self.parts.add(id);
             // Students who hand in the same file share one simulation.
             if let Some(file) = hand_in.work.design(id)

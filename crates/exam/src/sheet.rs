@@ -1,6 +1,6 @@
 //! The grades of a class as a table: a row for each student, and a column for each question and requirement.
 
-use crate::{DesignMarks, Marking, is_challenge};
+use crate::{Assignment, DesignMarks, Marking, is_challenge};
 use partitura_format::{listed, listed_up_to};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::Challenge;
@@ -150,8 +150,13 @@ impl MarkSheet {
             columns: Vec::new(),
         };
         // A part is the id of a lesson, which comes with its solutions, or of a challenge.
-        for &part in &marking.parts.0 {
-            if let Some(solved) = marking.lessons.iter().find(|solved| solved.0.id == part) {
+        let Assignment(parts) = &marking.parts;
+        for &part in parts {
+            let solved_lesson = marking.lessons.iter().find(|solved| {
+                let (lesson, _solutions) = solved.as_ref();
+                lesson.id == part
+            });
+            if let Some(solved) = solved_lesson {
                 sheet.add_lesson(marking, part, solved);
             } else if is_challenge(part)
                 && let Some(challenge) = Scenario::built_in(part).and_then(|own| own.challenge)
@@ -165,11 +170,12 @@ impl MarkSheet {
     /// Adds a column for each question of a lesson.
     fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
         for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
-            // A question whose actions all fail cannot be marked.
+            // Skip a step without a question, and a question that has no solution because all its actions fail.
             let Some(ask) = step.ask.as_ref().filter(|_| *solution != Solution::Nothing) else {
                 continue;
             };
-            // The mark has the text of the guess only if that is wrong.
+            // The mark has the text of the guess only if that is wrong. There is no mark if the student gave no answer,
+            // or if no answer is right.
             let mark = |given: GivenAnswer| {
                 let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {
@@ -237,6 +243,7 @@ impl MarkSheet {
             });
         }
 
+        // Add the notes. They number the students from 1, and name at most five with the same design.
         for (row, MarkRow { name, notes }) in self.rows.iter_mut().enumerate() {
             match played[row] {
                 Some(Ok(own)) => {

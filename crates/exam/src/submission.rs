@@ -45,9 +45,10 @@ impl StudentSubmission {
         let mut line = 1;
         // Each piece but the first follows a `#`, and so may be the fragment of a link.
         for (index, piece) in text.split('#').enumerate() {
+            // `START` is `#hand-in;`, and the split has removed the `#`.
             if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();
-                // This decodes the name, which is parsed as a key without a value.
+                // Percent-decode the student's name for the error message, by parsing it as a form key without a value.
                 let name = form_urlencoded::parse(name.as_bytes())
                     .next()
                     .map(|(name, _)| plain_name(&name));

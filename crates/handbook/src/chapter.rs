@@ -89,6 +89,7 @@ fn section(chapter: &str, events: &[Event], links: &mut Vec<String>) -> Option<S
         .replace("</table>", "</table></div>")
         .replace("<th></th>", "<td></td>");
     Some(Section {
+        // Level 1 is the chapter's title, which needs no anchor.
         anchor: if level == 1 { String::new() } else { anchor(&title) },
         level,
         title,
@@ -118,7 +119,7 @@ fn plain_text(events: &[Event]) -> String {
 }
 
 /// Turns links to files into addresses of the page, and HTML into text. A link to a file that the site lacks becomes
-/// its text, followed by the file's path in the project.
+/// its text, followed by the file's path in the project. Appends the addresses to `links`.
 fn for_the_page<'e>(chapter: &str, events: &[Event<'e>], links: &mut Vec<String>) -> Vec<Event<'e>> {
     let mut shown = Vec::new();
     let mut missing_file = None;

@@ -47,6 +47,7 @@ impl Arrivals {
         match needs {
             // These counts have no windows (size 0) that must close first, so all of them are judged.
             DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, 0, Micros::MAX, dedup),
+            // A database that needs counts but gets plain records is judged by those records.
             DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(deliveries, writes, dedup),
             DatabaseNeed::FinalCounts(window_us) => {
                 arrivals.follow_counts(deliveries, writes, window_us, until_us, dedup);
@@ -68,6 +69,7 @@ impl Arrivals {
     fn follow_records(&mut self, deliveries: &Deliveries, writes: &[DatabaseWrite], dedup: bool) {
         let mut has_arrived: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
         let mut highest_sequence = vec![0; deliveries.sent.len()];
+        // A write with a `count_time` is a count, not a record.
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
             let subject = write.subject.index();
             // Sequence numbers start at 1.
@@ -90,6 +92,7 @@ impl Arrivals {
             highest_sequence[subject] = highest_sequence[subject].max(write.sequence);
         }
 
+        // A sent record that has never arrived is lost. `None` is a sequence number that no record has.
         for (sent, has_arrived) in deliveries.sent.iter().flatten().zip(has_arrived.into_iter().flatten()) {
             if !has_arrived && let Some(sent) = sent {
                 self.note(ViolationKind::Lost, sent.at_us, 1);
@@ -98,7 +101,8 @@ impl Arrivals {
     }
 
     /// Matches the written counts to the sent records. The n-th record of a row has arrived when the row's count
-    /// reaches n. Without windows (`window_us` is 0), a plain record adds 1.
+    /// reaches n. Without windows (`window_us` is 0), a plain record adds 1. Windows that close after `until_us` are
+    /// ignored. `dedup` tells whether the consumer is idempotent.
     fn follow_counts(
         &mut self,
         deliveries: &Deliveries,
@@ -129,6 +133,7 @@ impl Arrivals {
         {
             let start = windows.start_of(write.count_time.unwrap_or_default());
             let Some(row) = rows.get_mut(&(write.subject.index(), start)) else {
+                // No sent record belongs to this row. It may be that of a salted key.
                 self.has_other_rows |= is_judged(start);
                 continue;
             };
@@ -144,6 +149,7 @@ impl Arrivals {
             if is_rewritten && !is_ignored {
                 self.note(ViolationKind::Twice, write.at_us, 1);
             }
+            // The records between the highest count so far (`reached`) and this one arrive now.
             let newly_counted = row.sent_us.iter().take(count).skip(row.reached);
             self.waits.extend(newly_counted.map(|sent_us| (*sent_us, write.at_us)));
             row.count = count;

@@ -48,6 +48,7 @@ fn of_updates(path: &DeliveryPath) -> Option<Cause> {
     if !matches!(path.database.needs, DatabaseNeed::FinalCounts(_)) {
         return None;
     }
+    // The last step with counts decides what reaches the database.
     let step = path
         .groups
         .iter()
@@ -76,8 +77,8 @@ fn of_repeats(path: &DeliveryPath) -> Cause {
         ));
     }
 
-    // A repeated total only overwrites its row. So a total that is too high comes from a duplicate before the counting
-    // step.
+    // `suspects` are the groups that can have repeated a record, and `hint` is the remedy. A repeated total only
+    // overwrites its row. So a total that is too high comes from a duplicate before the counting step.
     let (suspects, mut hint, harm) = match counting_step {
         Some(index) if path.database.needs == DatabaseNeed::Counts => (
             &path.groups[..index],
@@ -106,6 +107,7 @@ fn of_repeats(path: &DeliveryPath) -> Cause {
     let at_source = |metric| path.topics.first().map_or(0, |source| read(*source, metric));
     // A group is listed once for each topic that it reads on the path.
     let has_two_routes = path.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
+    // Take the first explanation that fits. Among the groups, prefer the one nearest to the database.
     let repeated_by = if has_two_routes {
         hint = Hint::OneWay;
         "they come on several ways".to_owned()
@@ -144,14 +146,15 @@ fn of_disorder(path: &DeliveryPath) -> Cause {
     let records = path.records();
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
-        let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
-        moves_aside && read(**group, Metric::FAILED_ATTEMPTS) > 0
+        let retries_out_of_order = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
+        retries_out_of_order && read(**group, Metric::FAILED_ATTEMPTS) > 0
     };
     let has_unordered_workers = |group: &&Focus| {
         let application = &group.group().application;
         application.workers > 1 && application.worker_order == WorkerOrder::None
     };
     let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Metric::RETRIED) > 0;
+    // Take the first explanation that fits. `KEYS_SPREAD` counts the subjects whose records are in several partitions.
     if let Some(topic) = path.topics.iter().find(|topic| read(**topic, Metric::KEYS_SPREAD) > 0) {
         let why = match path.design.setup.topics[path.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),

@@ -81,6 +81,7 @@ impl Design {
                 .into_iter()
                 .chain([ConsumerRole::Main])
                 .filter(|role| *role != ConsumerRole::DeadLetter);
+            // The price of a consumer includes its first thread.
             extra_workers += u64::from(group.consumers) * u64::from(group.application.workers - 1);
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }

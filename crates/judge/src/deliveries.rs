@@ -76,13 +76,14 @@ impl Deliveries {
         }
     }
 
-    /// Processes the trace events since the last call.
+    /// Reads the trace events since the last call, and notes what was sent, written to a database, or thrown away.
     pub(super) fn absorb(&mut self, world: &World) {
         let source = world.on_topic(partitura_lesson::challenge::Challenge::source_topic(world.setup()));
         // Only windows need the timestamps of the records.
         let windowed_topic = if self.has_windows { source.topic_id() } else { None };
         for event in world.trace().since(self.absorbed) {
             match (event.fact, event.node) {
+                // If the source is a service, a record counts as sent once the service has committed its row.
                 (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
                 | (Fact::RowCommitted { subject, sequence }, _) => {
                     *self.sent_slot(subject, sequence) = Some(SentRecord {
@@ -119,7 +120,7 @@ impl Deliveries {
                     *self.sent_slot(world.dictionary().original(subject), sequence) = None;
                     self.broken = Some((subject, sequence));
                 }
-                // The last poison pill is skipped. Without a DLQ, it is gone for good.
+                // The skipped record is the poison pill that failed last. Without a DLQ, it is gone for good.
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
                     let has_no_dlq =
                         |group: &GroupIndex| world.setup().groups[*group].application.stream_dlq().is_none();
@@ -177,6 +178,7 @@ impl Deliveries {
             // `ad-1 via billing` counts as `ad-1`, which is how the source has sent it.
             subject: world.dictionary().original(subject),
             sequence,
+            // A count from a stream step needs its timestamp, which tells its window.
             count_time: is_count.then(|| timestamp_of(world, partition, offset).unwrap_or_default()),
         });
     }

@@ -71,6 +71,7 @@ impl Examination {
         if self.waiting.is_empty() {
             return None;
         }
+        // The first examiner starts with the first run. `max_by_key` below would pick the last of equal seeds.
         let is_first_run = self.waiting.len() == self.runs() && !self.has_scheduled_follow_ups;
         if is_first_run {
             return Some(self.waiting.remove(0));
@@ -80,7 +81,8 @@ impl Examination {
         let runs_left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let index = (0..self.waiting.len()).max_by_key(|index| runs_left(self.waiting[*index].seed))?;
         let run = self.waiting.remove(index);
-        // The second examiner of a seed begins at the other end of the fault scenarios, so each of them is tried early.
+        // Go on with this seed from its last fault scenario backwards, while the first examiner goes forwards. Each
+        // fault scenario is then tried early. The runs of other seeds have the key `None`, and keep their order.
         sort_by_key(&mut self.waiting, |other| {
             (other.seed == run.seed).then_some(std::cmp::Reverse(other.fault_scenario))
         });

@@ -192,11 +192,13 @@ impl FinishedRun<'_> {
             outcomes: path.outcomes(),
             still_waits: flaw == ViolationKind::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
+            // The amount of the violation at each tick of the run.
             course: arrivals.time_series(flaw, (0..=now).step_by(TICK_US as usize)),
         }
     }
 
-    /// Replays the run to find why a record was delayed between `sent_us` and `at_us`.
+    /// Replays the run from its fault-free beginning, to find why a record that was sent at `sent_us` waited until
+    /// `at_us`. `allowed_us` is the latency that it was allowed.
     fn cause_of_wait(
         &self,
         path: &DeliveryPath,
@@ -217,8 +219,9 @@ impl FinishedRun<'_> {
             overload.sample(design, path.database, world);
         });
 
-        // What holds the record up shows best halfway through its wait.
-        let middle = (self.healthy).replay(self.end, &[sent_us.midpoint(at_us).max(start_us)], |_| ());
+        // What holds the record up shows best halfway through its wait. A replay cannot go back before its start.
+        let halfway_us = sent_us.midpoint(at_us).max(start_us);
+        let middle = (self.healthy).replay(self.end, &[halfway_us], |_| ());
         let has_crashed = path.groups.iter().any(|focus| self.end.has_restarted(focus.group));
         waits::cause(
             &DeliveryPath::new(design, path.database, &middle),

@@ -44,6 +44,8 @@ impl FaultTargets {
         let setup = &design.setup;
         let databases = &design.challenge.databases;
         let brokers = &self.brokers;
+        // A step that names a database concerns only the group that writes it. Otherwise a setting goes to the writers
+        // of all databases, and an action to all groups.
         let chosen = step.database.map_or(&databases[..], |index| &databases[index..=index]);
         let database_writers = chosen.iter().filter_map(|database| design.writer_of(database));
         let groups: Vec<GroupIndex> = match step.database {
@@ -93,7 +95,9 @@ impl FaultTargets {
         }
     }
 
-    /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
+    /// Returns by how much the fault of a step is extended, so that no design escapes it by lucky timing.
+    ///
+    /// A consumer's stall must span an auto-commit, and a database's outage must outlast the retries of its writer.
     pub(super) fn extension_us(step: &FaultStep, fault_scenario: &FaultScenario, design: &Design) -> Micros {
         // A step about one database concerns only the group that writes to it. Any other step concerns all groups.
         let writer = (step.database).map(|index| design.writer_of(&design.challenge.databases[index]));
@@ -109,6 +113,7 @@ impl FaultTargets {
                 if !required_scenarios.iter().any(is_this_scenario) {
                     return 0;
                 }
+                // The outage ends with the next step for the same database, or else with the fault scenario.
                 let is_end = |end: &&FaultStep| end.at_us > step.at_us && end.database == step.database;
                 let end_us = fault_scenario
                     .steps
@@ -143,7 +148,7 @@ fn longer_outage_us(group: &GroupSetup, outage_us: Micros) -> Option<Micros> {
     (gives_up && 2 * spare_us < outage_us).then(|| (spare_us + LAST_ATTEMPT_US).min(outage_us / 2))
 }
 
-/// On even seeds, moves the crash of an application that writes a topic into its commit.
+/// On even seeds, turns a crash after a record into a crash inside the commit, if the application writes a topic.
 ///
 /// Such an application has two worst moments to crash. After a record, it holds back the most results. Inside its
 /// commit, it has written them all, and will repeat them.

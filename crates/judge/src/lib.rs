@@ -194,6 +194,7 @@ impl Design {
             (
                 replication_factor > 1,
                 waits_for_all,
+                // With `min.insync.replicas=2`, a write already survives the loss of its leader.
                 self.min_replicas(*index).min(2),
                 replication_factor,
             )

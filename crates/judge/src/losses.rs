@@ -40,12 +40,14 @@ fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
             .iter()
             .filter(|group| operation(group) == StreamOperation::Count)
     };
-    // A merge that writes the database itself writes what it reads.
+    // A merge step adds up partial counts. That does not help if it writes the database itself, which then gets the
+    // counts as the step reads them.
     let merges =
         |group: &Focus| operation(group) == StreamOperation::Merge && Some(group.group) != design.writer_of(database);
     let is_merged = path.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
 
+    // The path may be interrupted, or deliver the wrong kind of records.
     if design.writer_of(database).is_none() {
         let id = PartId::new(PartKind::Database, name);
         return Some(Hint::Connect.because(match design.board.inputs(&id).next() {
@@ -69,7 +71,7 @@ fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
         _ => {}
     }
 
-    // An incomplete record is one without a key or a value.
+    // Otherwise a stream step may count wrongly. An incomplete record is one without a key or a value.
     if let Some(step) = path.groups.iter().find(|group| group.stream().incomplete > 0) {
         let step = the_group(*step);
         Some(Hint::CountByKey.because(format!(
@@ -78,6 +80,7 @@ fn of_shape(path: &DeliveryPath, arrivals: &Arrivals) -> Option<Cause> {
     } else if let Some(step) = counting_steps().find(|step| design.has_counts(step.topic)) {
         Some(Hint::Merge.because(format!("{} counts counts, and no {record}s", the_group(*step))))
     } else if is_merged {
+        // The causes below are partial counts, and a merge step adds these up.
         None
     } else if arrivals.has_other_rows && is_salted {
         // The database has got rows for the salted keys, instead of one for each subject.
@@ -116,7 +119,8 @@ fn of_replication(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
             "each broker with a replica of P{} of {topic} is gone",
             row.index
         )))
-    } else if offline.is_some() || has_lost && acks == Acks::All {
+    } else if offline.is_some() || (has_lost && acks == Acks::All) {
+        // Writes were acknowledged while the ISR was too small, so the surviving replicas do not have them.
         Some(Hint::HigherMinimum.because(format!(
             "with min.insync.replicas={min_insync}, {topic} took writes that are on none of the brokers that are left"
         )))
@@ -125,6 +129,7 @@ fn of_replication(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
     } else if has_lost {
         Some(Hint::AcksAll.because("with acks=0, the producers do not learn that a write has failed"))
     } else {
+        // Nothing is lost or offline, but the topic may refuse writes.
         let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
         Some(Hint::SpareReplica.because(format!(
             "{topic} takes no writes, because they need {min_insync} replicas (min.insync.replicas), and it has {left} left"
@@ -168,6 +173,7 @@ fn of_failures(focus: Focus) -> Option<Cause> {
     if ended_nodes.any(|node| focus.application_of(node) == Some(focus.group)) {
         let attempts = read(focus, Metric::PROCESSED) + read(focus, Metric::FAILED_ATTEMPTS);
         Some(if attempts == 0 {
+            // A new group has no committed offset, which is an error with `auto.offset.reset=none`.
             Hint::FromEarliest.because(format!("{group} ends with an error before it has read anything"))
         } else if poison_pills > 0 {
             Hint::StepDeadLetters.because(format!("{group} ends at a record that it cannot process"))
@@ -194,12 +200,12 @@ fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Ca
     let is_compacted = focus.topic().log.cleanup.compact && !path.design.has_counts(focus.topic);
     // Offsets were passed over: because retention has deleted them or, if no log start has moved, by a reset.
     if read(focus, Metric::DELETED_UNREAD) + read(focus, Metric::SKIPPED_BY_RESET) > 0 {
-        let has_deleted = (0..focus.topic().partitions).any(|index| {
+        let has_log_start_moved = (0..focus.topic().partitions).any(|index| {
             let leader = focus.leader_of(index);
             leader.is_some_and(|leader| leader.log().start() > 0)
         });
         let never_gives_up = setup.application.policy == FailurePolicy::Stop && setup.application.retries_poison;
-        Some(match has_deleted {
+        Some(match has_log_start_moved {
             true if never_gives_up && has_broken_record(focus.world()) => Hint::TellPoison.because(format!(
                 "{group} tries the broken {} again until the retention of {topic} deletes it, and them",
                 path.design.challenge.record
@@ -214,6 +220,7 @@ fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Ca
     } else if is_compacted
         && read(focus, Metric::STORED) < read(focus, Metric::SENT) + read(focus, Metric::WRITTEN_BY_APPLICATIONS)
     {
+        // The topic holds fewer records than producers and applications have written, so compaction has removed some.
         let challenge = &path.design.challenge;
         let record = &challenge.record;
         let subject = &challenge.subject;
@@ -242,6 +249,7 @@ fn of_counts(path: &DeliveryPath, focus: Focus) -> Option<Cause> {
     // Late records are those that the step has dropped, because their window had closed.
     let has_no_late_records = read(focus, Metric::LATE_RECORDS) == 0;
     if has_no_late_records && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
+        // This strategy reads the final counts from the store, where a window can expire before it is read.
         Some(Hint::Suppress.because(format!(
             "without a cache, {group} forgets some windows before it sees them closed"
         )))

@@ -161,6 +161,7 @@ fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, C
     let partitions = focus.view().partitions;
     let record_us = setup.record_us().max(1);
     let fullest = partitions.iter().max_by_key(|partition| partition.unprocessed)?;
+    // Slow brokers are no overload of the group. `look_at_brokers` reports them.
     let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
     // A few records are a backlog, too, if each takes long.
     if bottleneck.is_none() && fullest.unprocessed * record_us < MIN_BACKLOG_US {
@@ -183,8 +184,12 @@ fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, C
     });
 
     // If all threads together could do the work, it is only spread unevenly.
-    let is_uneven = rates.iter().sum::<f64>() * record_us as f64
-        <= 1e6 * f64::from(setup.consumers) * f64::from(setup.application.workers);
+    let work_us_per_s = rates.iter().sum::<f64>() * record_us as f64;
+    let capacity_us_per_s = 1e6 * f64::from(setup.consumers) * f64::from(setup.application.workers);
+    let is_uneven = work_us_per_s <= capacity_us_per_s;
+
+    // A design choice that worsens the backlog brings its own hint. If the records wait in a group that writes another
+    // database, the remedy is a group of their own.
     let (hint, remark) = remark(path.design, focus, is_uneven).unwrap_or((hint, String::new()));
     let hint = if path.writes_other_database(focus) {
         Hint::OwnGroup
@@ -197,7 +202,7 @@ fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, C
     ))
 }
 
-/// Returns why the consumer of a partition is overloaded, or `None` if it is not.
+/// Returns a remedy, and a clause on why the consumer of a partition is overloaded. `None` if it is not.
 ///
 /// `rates` are the records per second of each partition since the fault scenario began. A [`Bottleneck`] has only the
 /// rates of the last seconds, which chance can double.
@@ -212,6 +217,7 @@ fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> O
         partition,
         consumer,
         consumers: setup.consumers.into(),
+        // The capacity of one thread and the three loads are all in records per second.
         capacity: 1e6 / setup.record_us().max(1) as f64,
         of_partition: rate_of(partition),
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
@@ -224,6 +230,7 @@ fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> O
     Some(match (load.shortage(), most_specific.cause) {
         (Some(clause), _) if has_free_partitions => (Hint::MoreConsumers, clause),
         (Some(clause), _) => (Hint::MorePartitions, clause),
+        // Splitting a hot key would break its ordering.
         (None, BottleneckCause::HotKey) if path.needs_order() => (Hint::LessWork, clause),
         (None, BottleneckCause::HotKey) => (Hint::SplitKey, clause),
         (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, clause),

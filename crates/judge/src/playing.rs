@@ -92,6 +92,7 @@ impl RunningTest {
         let mut delay_us = 0;
         // The time of the latest step and its extension, which joins the delay once a later step comes.
         let mut pending_extension = None;
+        // The steps of `ending` restore the settings that the fault scenario has changed.
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = pending_extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
@@ -125,6 +126,7 @@ impl RunningTest {
             // Stop the workload, so that the records in flight can all arrive.
             self.act(design.setup.addressed(Command::Rate(0), design.source().0));
         } else {
+            // The same, if the source is a service.
             self.act(Command::ServiceRate(0));
         }
         self.wait_for_records(design, end_us);
@@ -132,6 +134,7 @@ impl RunningTest {
     }
 
     /// Simulates until all records have arrived and the groups have recovered, or until [`ARRIVAL_TIMEOUT_US`] is over.
+    /// `end_us` is the end of the fault scenario.
     fn wait_for_records(&mut self, design: &Design, end_us: Micros) {
         let mut pause_us = 2 * TICK_US;
         let give_up_us = self.world.now() + ARRIVAL_TIMEOUT_US;
@@ -144,6 +147,8 @@ impl RunningTest {
             // Each check goes through all records, so check less and less often.
             pause_us += pause_us / 2;
         }
+
+        // A duplicate may still follow, so go on for a moment, and for the slowest write to a database.
         let writes = design.challenge.databases.iter().map(|one| one.write_us + one.dedup_us);
         self.advance(self.world.now() + AFTERMATH_US + writes.max().unwrap_or(0));
     }
@@ -226,7 +231,7 @@ fn ending(design: &Design, fault_scenario: &FaultScenario) -> Vec<FaultStep> {
             continue;
         };
         let usual = match setting.scope() {
-            // Without windows, the workload stops anyway.
+            // These settings shape the workload. Without windows, it is stopped after the fault scenario anyway.
             Scope::Topic | Scope::Run if design.challenge.window_us() == 0 => continue,
             Scope::Topic => setting.read_of(Some(design.source().0), &design.setup),
             Scope::Group | Scope::Run => setting.read(&design.setup),

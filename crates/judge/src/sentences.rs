@@ -110,6 +110,7 @@ impl Design {
         let size = format!("I give its consumer group {consumers}{workers}");
         match write_us {
             0 => format!("For {sink}, {size}."),
+            // Only a group that writes in batches has a time per call: the round trip that a batch shares.
             _ if group.application.call_us > 0 => format!(
                 "A write to {sink} takes {write}. In batches of up to {}, one thread handles about {} a second. {size}.",
                 group.application.batch_size,
@@ -257,6 +258,7 @@ impl Design {
         let group = &self.setup.groups[self.writer_of(database)?];
         let gets_counts = self.gets_counts(database);
         let noun = if gets_counts { "count" } else { &self.challenge.record };
+        // The commit strategy has no effect with auto-commit, nor with an output topic, whose records are stored first.
         let is_early = group.application.commit == CommitStrategy::BeforeProcessing && !group.consumer.auto_commit;
         Some(if is_early && !group.application.has_output() {
             format!("at-most-once: I commit offsets before processing, so a crash can lose {noun}s.")
@@ -348,7 +350,7 @@ fn stream_step(group: &GroupSetup) -> String {
 }
 
 /// Describes how an application handles a failed record. The text begins with "I", so that it can follow "For the mail
-/// sink,".
+/// sink,". `record` is the noun for a record, and `is_ordered` says whether the partition key gives an ordering.
 fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
     let stream = &application.stream;
     let waits = retry_waits_text(application);

@@ -28,8 +28,8 @@ pub fn requirement_terms(challenge: &Challenge, requirement: &Requirement) -> St
     let limit = |(flaw, limit): (&ViolationKind, &u64)| {
         let word = match flaw {
             ViolationKind::Late => return Some(format!("at most {} late", time_exact(*limit))),
-            // Every requirement limits these two. The text leaves out the first, and names the second only if there is
-            // a broken record to discard.
+            // Every requirement limits invented and discarded records. The first limit goes without saying, and the
+            // second matters only if there is a poison pill to discard.
             ViolationKind::Invented => return None,
             ViolationKind::Discarded if !has_broken => return None,
             ViolationKind::Lost => "missing",

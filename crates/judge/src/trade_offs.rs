@@ -20,6 +20,7 @@ struct TradeOff {
 }
 
 impl TradeOff {
+    /// Shuffles the wrong choices, and inserts the right one at a random position.
     fn into_follow_up(self, random: &mut Random) -> FollowUp {
         let mut wrong = self.wrong.map(str::to_owned).to_vec();
         let mut choices: Vec<String> = std::iter::from_fn(|| draw(&mut wrong, random)).collect();
@@ -76,6 +77,7 @@ impl Design {
         self.setup.topics[self.source()].partitions.into()
     }
 
+    /// Asks what the design gives up if the records of one subject go to several partitions. `None` if they do not.
     fn on_split_key(&self) -> Option<TradeOff> {
         let record = &self.challenge.record;
         let subject = &self.challenge.subject;
@@ -100,11 +102,13 @@ impl Design {
         })
     }
 
+    /// Asks what retry topics do to the ordering. `None` if no group has any.
     fn on_retry_topics(&self) -> Option<TradeOff> {
         const OVERTAKEN: &str = "Later records of its key overtake it";
         const FOLLOWED: &str = "Later records of its key follow it there, in order";
         let group = self.group_with(|_, application| application.tiers() > 0)?;
         let (ordering, right, wrong) = match group.application.keep_order {
+            // Unless the subject is the key, there is no ordering per subject that the retries could keep.
             true if *self.effective_key() != KeyRule::Subject => return None,
             true => ("with ordered retries", FOLLOWED, OVERTAKEN),
             false => ("without ordered retries", OVERTAKEN, FOLLOWED),
@@ -126,6 +130,7 @@ impl Design {
         })
     }
 
+    /// Asks what the loss of a leader does to the least durable topic. `None` if that is replicated with `acks=all`.
     fn on_weak_durability(&self) -> Option<TradeOff> {
         const LOST_ALL: &str = "The partition is offline, and all its records are lost";
         const LOST_SOME: &str = "A follower takes over, and the last records can be lost";
@@ -154,8 +159,10 @@ impl Design {
         })
     }
 
+    /// Asks how an outage is noticed, if a group retries its writes to a database without end.
     fn on_endless_retries(&self) -> Option<TradeOff> {
         let group = self.group_with(|group, application| {
+            // `downstream` is the group's database. With `Stop`, a plain consumer retries, but Kafka Streams ends.
             let is_writer = !group.downstream.name.is_empty() && !application.stream.is_kafka_streams();
             is_writer && application.policy == FailurePolicy::Stop
         })?;
@@ -177,6 +184,7 @@ impl Design {
         })
     }
 
+    /// Asks which offset is safe to commit, if a group has several worker threads per consumer.
     fn on_workers(&self) -> Option<TradeOff> {
         let group = self.group_with(|_, application| application.workers > 1)?;
         Some(TradeOff {
@@ -197,6 +205,7 @@ impl Design {
         })
     }
 
+    /// Asks where the ids of processed records are kept, if a group drops duplicates.
     fn on_idempotent_consumer(&self) -> Option<TradeOff> {
         let group = self.group_with(|group, _| group.downstream.dedup)?;
         Some(TradeOff {
@@ -216,6 +225,7 @@ impl Design {
         })
     }
 
+    /// Asks what a transaction covers, if a group uses transactions.
     fn on_transactions(&self) -> Option<TradeOff> {
         let group = self.group_with(|_, application| application.has_transactions())?;
         Some(TradeOff {
@@ -235,6 +245,7 @@ impl Design {
         })
     }
 
+    /// Asks what a crash of the connector does, if the design uses the outbox pattern.
     fn on_outbox(&self) -> Option<TradeOff> {
         let has_outbox = self.has_service() && self.setup.systems.service_writes == ServiceWrites::Outbox;
         if !has_outbox {
@@ -255,6 +266,7 @@ impl Design {
         })
     }
 
+    /// Asks what happens to a record after the grace period, if a group has windows.
     fn on_grace(&self) -> Option<TradeOff> {
         let group = self.group_with(|_, application| application.stream.window_us > 0)?;
         Some(TradeOff {
@@ -276,6 +288,7 @@ impl Design {
         })
     }
 
+    /// Asks what becomes of a dead letter, if a group has a DLQ.
     fn on_dlq(&self) -> Option<TradeOff> {
         let group = self.group_with(|_, application| application.has_dead_letters())?;
         Some(TradeOff {
@@ -295,6 +308,7 @@ impl Design {
         })
     }
 
+    /// Asks about the risk of adding partitions, if the subject is the key and so has an ordering to lose.
     fn on_more_partitions(&self) -> Option<TradeOff> {
         if *self.effective_key() != KeyRule::Subject {
             return None;
@@ -316,6 +330,7 @@ impl Design {
         })
     }
 
+    /// Asks what happens with four more consumers than partitions. This fits any design.
     fn on_more_consumers(&self) -> TradeOff {
         TradeOff {
             question: format!(
@@ -335,6 +350,7 @@ impl Design {
         }
     }
 
+    /// Asks what retention does to unread records. This fits any design.
     fn on_retention(&self) -> TradeOff {
         TradeOff {
             question:
@@ -353,6 +369,7 @@ impl Design {
         }
     }
 
+    /// Asks what happens to a consumer that exceeds `max.poll.interval.ms`. This fits any design.
     fn on_slow_consumer(&self) -> TradeOff {
         TradeOff {
             question: "One of your consumers needs longer than max.poll.interval.ms for one poll. What happens?"

@@ -63,7 +63,7 @@ impl RequirementVerdict {
         let parts: Vec<_> = own
             .into_iter()
             .chain(requirement.hint.clone())
-            .map(|text| text.0)
+            .map(|Text(spans)| spans)
             .collect();
         if self.state != RequirementState::Failed || parts.is_empty() {
             return None;
@@ -169,7 +169,7 @@ impl Examination {
 }
 
 /// Builds the verdict from the findings of the runs so far. Without a failure, it stays open until `wanted` runs are
-/// played.
+/// played. `metric` and `rest` are the two halves of its sentence.
 pub(super) fn on_runs(
     challenge: &Challenge,
     findings: &[(&TestOutcome, &Finding)],
@@ -226,6 +226,7 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
             format!("{records} still waiting after {}", time_exact(ARRIVAL_TIMEOUT_US))
         }
         ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
+        // An invented record is an event for which the service has committed no row.
         ViolationKind::Invented => format!("{records} without a row"),
         // With windows, the database gets counts instead of records.
         ViolationKind::Twice if challenge.window_us() > 0 => {

@@ -18,7 +18,8 @@ type ConfiguredDelay = (Micros, Cause);
 
 /// Returns the main cause of a delay. `path` must show the run in the middle of that delay.
 ///
-/// A stalled topic or group takes priority, followed by a configured delay that alone reaches `allowed_us`.
+/// A stalled topic or group takes priority, followed by a configured delay that alone reaches `allowed_us`, the limit
+/// on latency. `has_crashed` says whether a consumer on the path has crashed during the run.
 pub(super) fn cause(
     path: &DeliveryPath,
     overload: OverloadTracker,
@@ -60,7 +61,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     let is_gone = |id| !focus.is_running(NodeId::from(id));
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
         let partition = format!("P{} of {topic}", row.index);
-        // The lost leader itself may be one of these replicas.
+        // A failover needs another in-sync or eligible leader replica (ELR). One of these may be the lost leader.
         return Some(match row.isr.len() + row.elr.len() {
             0 | 1 => Hint::MoreReplicas.because(format!(
                 "{partition} has no other replica in sync, and waits for its broker"
@@ -108,7 +109,9 @@ fn of_commits(focus: Focus) -> Option<Cause> {
     let broker = &focus.setup().broker;
     let live_brokers = read(focus, Metric::LIVE_BROKERS);
     let transactions_min_isr = broker.groups.transactions.min_insync_replicas;
+    // A topic needs no more in-sync replicas than it has replicas, and so no more than there are brokers.
     let offsets_min_isr = broker.min_insync_replicas.min(focus.setup().brokers);
+    // A transaction writes to both the transaction log and the offsets topic.
     let (what, min_brokers) = match focus.group().application.has_transactions() {
         true => ("transactions", transactions_min_isr.max(offsets_min_isr)),
         false => ("offsets", offsets_min_isr),
@@ -126,6 +129,7 @@ fn of_commits(focus: Focus) -> Option<Cause> {
 fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let group = the_group(focus);
     let consumer = &focus.group().consumer;
+    // The members that the coordinator knows of, and the consumers that are running.
     let (members, consumers) = members_and_consumers(focus);
     let poll_us = focus.group().record_us() * u64::from(consumer.max_poll_records);
     let is_stable = read(focus, Metric::GROUP_STABLE) > 0;
@@ -190,6 +194,7 @@ fn of_retries(path: &DeliveryPath, focus: Focus) -> Option<ConfiguredDelay> {
         false if path.writes_other_database(focus) => Hint::OwnGroup,
         false => Hint::ShorterWaits,
     };
+    // A poison pill that is given up at once holds nothing up.
     if has_poison_pill && !application.retries_poison {
         return None;
     }
@@ -240,6 +245,7 @@ fn of_counts(focus: Focus) -> Option<ConfiguredDelay> {
     }
     let interval_us = stream.commit_interval(focus.group().application.guarantee);
     let (grace_us, window_us) = match stream.emit {
+        // Updates do not wait for their window to close. Only final counts do.
         Emit::Updates => (0, 0),
         _ => (stream.grace_us, stream.window_us),
     };

@@ -72,11 +72,12 @@ impl Design {
         let report = finding.failure.as_ref();
         // The verdict on this one run supplies the explanation. It must not quote the number of tolerated records,
         // which belongs to a requirement about another fault.
-        let verdict = on_runs(challenge, &[(&outcome, &without_allowance(finding))], 1);
-        let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
+        let wanted_runs = 1;
+        let verdict = on_runs(challenge, &[(&outcome, &without_allowance(finding))], wanted_runs);
+        let is_only_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
         let effect = match report {
-            // The run ends before the consumers have worked off their lag.
-            Some(report) if report.still_waits && is_load => Effect::Flaw(ViolationKind::Late),
+            // The missing records are only late: the run has ended before the consumers have worked off their lag.
+            Some(report) if report.still_waits && is_only_load => Effect::Flaw(ViolationKind::Late),
             Some(report) => Effect::of(report),
             None => Effect::None,
         };
@@ -89,6 +90,7 @@ impl Design {
             facts: self.facts(fault_scenario),
             reminders: self.reminders(fault_scenario),
             choices: effects.iter().map(|one| self.choice(*one, fault_scenario)).collect(),
+            // The index of the right choice.
             right: effects.iter().take_while(|one| **one != effect).count(),
             explanation: match effect {
                 Effect::None => why_it_survives(fault_scenario).to_owned(),
@@ -169,6 +171,7 @@ impl Design {
         reminders
     }
 
+    /// Describes the number of brokers and the replication settings of the least durable topic.
     fn durability_settings(&self) -> String {
         let index = self.weakest_topic();
         let topic = &self.setup.topics[index];
@@ -190,6 +193,7 @@ impl Design {
     /// that an engineer would consider are always included.
     fn choices(&self, fault_scenario: &FaultScenario, correct: Effect, random: &mut Random) -> Vec<Effect> {
         let late = Effect::Flaw(ViolationKind::Late);
+        // A fault scenario strikes nodes, takes a database down, or only changes the load.
         let mut chosen = match (fault_scenario.has_faults(), self.is_outage(fault_scenario)) {
             (true, _) => vec![Effect::None, Effect::Refused, Effect::Lost],
             (false, true) => vec![Effect::None, Effect::GivenUp, Effect::Lost],
@@ -228,6 +232,7 @@ impl Design {
         mildest_first.filter(|effect| chosen.contains(effect)).collect()
     }
 
+    /// Returns the text that offers `effect` as an answer to the question about `fault_scenario`.
     fn choice(&self, effect: Effect, fault_scenario: &FaultScenario) -> String {
         match effect {
             Effect::None if self.is_outage(fault_scenario) => "They wait in the topic, and then all arrive",

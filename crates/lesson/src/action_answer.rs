@@ -44,10 +44,12 @@ impl ActionQuestion<'_> {
                 self.glossary.paragraph(&text, errors)
             });
             let commands = table.read_if_there("do", errors, |list| read_commands(list, self.known));
+            // `tap` is the place in the picture that chooses this answer.
             let tap = table.read_if_there("tap", errors, |tap| Tap::read(tap, self.known));
             let expect = read_conditions(&table, ("expect", "what its why claims"), self.step, self.known, errors);
             Ok(Choice {
                 answer: answer?,
+                // An answer is right if it reaches the question's goal.
                 when: self.goal.to_vec(),
                 why: why?,
                 actions: commands?.map_or_else(Vec::new, |commands| self.actions(commands, has_scripted)),
@@ -60,7 +62,7 @@ impl ActionQuestion<'_> {
     /// Returns the script of the clip with an answer's `commands`. If the script plays an answer, too, they replace its
     /// first actions in the clip.
     fn actions(&self, commands: Vec<Command>, has_scripted: bool) -> Vec<(Micros, Command)> {
-        // All answers share the clip's first moment, so each can start from the same keyframe.
+        // The script is held 1 µs into the clip. All answers then share its start, and so the keyframe there.
         let held_us = self.clip.start + 1;
         let script = self.known.setup().commands.iter();
         let of_clip = script.filter(|(at_us, _)| held_us < *at_us && *at_us <= self.clip.end);

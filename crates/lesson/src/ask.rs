@@ -116,6 +116,7 @@ impl Ask {
         let question = question.and_then(|question| glossary.paragraph(&question, errors));
         let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
         let has_goal = table.get("goal").is_some();
+        // The baseline is the result of doing nothing, which is shown beside the results of the actions.
         let has_baseline = table.read_if_there("baseline", errors, |baseline| match baseline.scalar()?.parse() {
             Ok(true) if !has_goal => Err(baseline.error("only a question with a goal has a baseline".to_owned())),
             Ok(is_on) => Ok(is_on),
@@ -153,6 +154,7 @@ impl Ask {
                 let observe = Checkpoint::read_metric(&mut measured, step + 1, known, errors);
                 let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
                 let unit = table.read("unit", errors, |unit| unit.line().map(str::to_owned));
+                // An answer may be off by this much.
                 let within = table.read_if_there("within", errors, |within| within.integer(0..=u64::MAX));
                 let why = table.need("why", errors);
                 let why = why.and_then(|why| glossary.paragraph(&why, errors));
@@ -241,6 +243,7 @@ impl Ask {
         // The values come in the order of the checkpoints, so each checkpoint must take exactly one.
         let mut next_value = |checkpoint: &Checkpoint| {
             let (now, before) = values.next().unwrap_or((0, &0));
+            // With `since`, a checkpoint is about the increase during the clip.
             if checkpoint.since.is_some() {
                 now.saturating_sub(*before)
             } else {
@@ -250,6 +253,7 @@ impl Ask {
         match &self.answers {
             Answers::Choices(choices) => {
                 let holds = choices.iter().map(|choice| {
+                    // Collect first: `all` would stop early, and leave values for the wrong checkpoints.
                     let results: Vec<bool> = choice
                         .when
                         .iter()
@@ -279,6 +283,7 @@ impl Number {
 }
 
 impl Choice {
+    /// Reads a choice that is a prediction: it has no actions, and is right if its conditions `when` hold.
     fn read(
         table: &mut Table,
         step: usize,

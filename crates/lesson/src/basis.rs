@@ -49,6 +49,8 @@ pub(crate) fn read(
     errors.each(tables, |mut table, errors| read_basis(&mut table, glossary, errors))
 }
 
+/// Reads one claim of `rests_on`. The name of its field gives the evidence: the simulation (`played`), an assumption
+/// (`assumed`), or a measurement (`measured`) of the real software that `on` names.
 fn read_basis(table: &mut Table, glossary: &Glossary, errors: &mut ErrorCollector) -> Result<Basis, ErrorReported> {
     table.only(&["played", "measured", "on", "assumed"], errors);
     let (evidence, text) = match ["played", "measured", "on", "assumed"].map(|name| table.get(name)) {

@@ -119,7 +119,8 @@ impl Checkpoint {
         })
     }
 
-    /// Reads the bounds: `equals`, or `at_least`, `at_most` or both.
+    /// Reads the bounds: `equals`, or `at_least`, `at_most` or both. Returns the minimum and the maximum. A mistake in
+    /// their combination is reported at `location`.
     fn read_bounds(
         table: &Table,
         location: FilePosition,

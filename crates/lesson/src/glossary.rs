@@ -113,7 +113,8 @@ impl Glossary {
         }
         for (index, value) in entries {
             if let Ok(text) = self.paragraph(value, errors) {
-                self.terms[index].1 = text;
+                let (_, explanation) = &mut self.terms[index];
+                *explanation = text;
             }
         }
         self

@@ -22,7 +22,7 @@ impl StepMetric {
     /// Maximum length of a name, in characters.
     pub const LONGEST_NAME: usize = 32;
 
-    /// Reads `figure` of the step with that number, from 1.
+    /// Reads a step's `figure`: the metric that it displays, with its name and its wording. `step` counts from 1.
     pub(crate) fn read(
         table: &mut Table,
         step: usize,
@@ -53,8 +53,8 @@ impl StepMetric {
             ],
             errors,
         );
-        // `read_fields` lets `since` name only earlier steps, so `step + 1` admits this one. The check that follows
-        // admits no other.
+        // A figure's `since` may name only its own step. `read_fields` accepts the steps before the number that it
+        // gets, hence `step + 1`. The check that follows refuses the earlier steps.
         let observe = Checkpoint::read_fields(table, step + 1, known, errors);
         let observe = observe.and_then(|observe| check_counts_from_own_step(observe, step, errors));
         Ok(Self {

@@ -116,7 +116,10 @@ impl EventPattern {
         let names = || EventKind::all().iter().map(|kind| kind.name);
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
-                Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
+                Ok(command) => {
+                    let (_addressee, command) = command.split();
+                    Ok(Self::Action(text.to_owned(), command.fact()))
+                }
                 // Report an unknown event, unless the name resembles an action and no event.
                 Err(_) if nearest(name, names()).is_some() || suggest_action(name).is_none() => Err(format!(
                     "there is no event \"{}\"{}",
@@ -152,13 +155,15 @@ fn is_of_the_topic(fact: &Fact, focus: Focus) -> bool {
     fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == focus.topic_id())
 }
 
+/// Returns whether the event happens at `target` or names it. A key is compared with a record's subject, which is its
+/// key before any salting.
 fn is_about(event: &Event, target: &Target, focus: Focus) -> bool {
     let fact = &event.fact;
     let key = |key: &str| focus.dictionary().find_key(key);
     match target {
-        Target::Partition(row) => fact
+        Target::Partition(wanted) => fact
             .partition()
-            .is_some_and(|partition| partition.index == row.index(focus.partition_count(), &focus.topic().producer)),
+            .is_some_and(|partition| partition.index == wanted.index(focus.partition_count(), &focus.topic().producer)),
         Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
         Target::Producer(n) => [Some(event.node), fact.client()].contains(&Some(NodeId::Producer(*n))),
         Target::Consumer(n) => {

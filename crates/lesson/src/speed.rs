@@ -33,6 +33,7 @@ impl FromStr for Speed {
         if text == "max" {
             return Ok(Speed::Max);
         }
+        // The second argument of `decimal::parse` is the number of decimals: with 3, it returns thousandths.
         let permille = if let Some(divisor) = text.strip_prefix("1/") {
             decimal::parse(divisor, 0)
                 .ok()
@@ -41,8 +42,9 @@ impl FromStr for Speed {
         } else {
             decimal::parse(text.trim_end_matches(['x', '×']), 3).ok()
         };
-        let known = permille.filter(|permille| (10..=100_000).contains(permille));
-        known
+        // From 1/100 to 100 times real time.
+        let in_range = permille.filter(|permille| (10..=100_000).contains(permille));
+        in_range
             .and_then(|permille| u32::try_from(permille).ok())
             .map(Speed::Permille)
             .ok_or_else(|| {

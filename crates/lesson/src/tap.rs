@@ -22,6 +22,7 @@ pub enum Tap {
 }
 
 impl Tap {
+    /// Reads the part of the picture that can be tapped, such as `broker 1`, and checks that the run has it.
     pub(crate) fn read(value: &Value, known: &ReferenceScope) -> FieldResult<Self> {
         let target = match value.line()? {
             "retry topic" => return Ok(Self::RetryTopic),

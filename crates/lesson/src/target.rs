@@ -120,12 +120,14 @@ impl<'a> ReferenceScope<'a> {
             group: read(Scope::Group, all_groups(self.setup)),
         };
         match (&selection.topic, &selection.group) {
+            // The table names neither, so this is a copy of the scope.
             (None, None) => return self.at(self.at_us),
             // `Selection::find` ignores a group that does not read the topic. This is not checked if a mistake in the
             // file leaves the groups' topics in doubt.
             (Some(topic), Some(name)) if !self.doubts.contains(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
-                if group.is_some() && selection.find(self.setup).1 != group {
+                let (_, reading_group) = selection.find(self.setup);
+                if group.is_some() && reading_group != group {
                     errors.add(
                         table
                             .position()
@@ -198,18 +200,19 @@ impl<'a> ReferenceScope<'a> {
         })
     }
 
-    /// Checks that the partition exists at that time.
+    /// Checks that the partition exists at the scope's time: from the start, or because the script has added it by
+    /// then.
     pub(crate) fn check_partition(&self, index: u16) -> Result<(), String> {
         // A setting is in doubt if the file has a mistake in it. That must not cause a second error here.
         if index < self.topic().partitions || self.doubts.contains(Setting::PARTITIONS) {
             return Ok(());
         }
-        let first = self
+        let added_us = self
             .added_partitions()
             .filter(|(_, count)| index < *count)
             .map(|(at, _)| at)
             .min();
-        match first {
+        match added_us {
             Some(at) if at <= self.at_us => Ok(()),
             Some(at) => Err(format!("there is no partition {index} before {}", format_seconds(at))),
             None => {
@@ -292,10 +295,12 @@ impl Target {
         } = known.setup;
         // A broker id is the number at the end of `broker 3` or `replica 0@3`.
         let prefix = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        let is_broker = prefix.trim() == "broker" || prefix.starts_with("replica ") && prefix.ends_with('@');
+        let is_broker = prefix.trim() == "broker" || (prefix.starts_with("replica ") && prefix.ends_with('@'));
         let target: Self = match text[prefix.len()..].parse() {
+            // The `PLAIN` ids 1, 2, 3 and so on are the internal numbers already.
             Ok(id) if is_broker && broker_ids != BrokerIds::PLAIN => {
-                format!("{prefix}{}", broker_ids.find(id, *brokers)?.0).parse()?
+                let number = broker_ids.find(id, *brokers)?.0;
+                format!("{prefix}{number}").parse()?
             }
             _ => text.parse()?,
         };
@@ -303,6 +308,7 @@ impl Target {
         Ok(target)
     }
 
+    /// Checks that the partition, node, key or part that the target names exists in the run.
     fn check(&self, known: &ReferenceScope) -> Result<(), String> {
         let setup = known.setup;
         match self {
@@ -405,7 +411,7 @@ impl FromStr for Target {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
-        // Older files, also inside links, say `room` for `view`.
+        // Older files, also inside links, say `room` for `view`, and may name a view that has been replaced.
         let view = text.strip_prefix("room ").or(text.strip_prefix("view "));
         let renamed = view.map(|name| format!("view {}", crate::ViewId::current_name(name)));
         // A target is either a fixed phrase, or a prefix followed by a value.

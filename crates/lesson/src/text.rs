@@ -176,6 +176,7 @@ impl Parser<'_> {
     /// Consumes the opening delimiter and the text up to `close`, and returns that text as one line. `what` names the
     /// construct in an error message.
     fn until(&mut self, close: char, what: &str) -> Result<String, TextError> {
+        // The opening delimiter is one byte long.
         let start = self.at + 1;
         let Some(length) = self.source[start..].find(close) else {
             return Err(TextError {

@@ -35,6 +35,7 @@ pub struct Variant {
 
 const FIELDS: [&str; 6] = ["title", "text", "set", "actions", "at", "expect"];
 
+/// Reads all `[[variant]]` tables, of which there may be at most `max_variants`.
 pub(crate) fn read(
     root: &Table,
     max_variants: usize,
@@ -55,6 +56,8 @@ pub(crate) fn read(
     errors.each(tables, |mut table, errors| read_variant(&mut table, context, errors))
 }
 
+/// Reads a variant: the scenario's run with other settings (`set`) or more `actions`, and the checkpoints that must
+/// hold for it at the time `at`, or else at the end.
 fn read_variant(table: &mut Table, context: &Context, errors: &mut ErrorCollector) -> Result<Variant, ErrorReported> {
     table.only(&FIELDS, errors);
     let mut setup = context.known.setup().clone();

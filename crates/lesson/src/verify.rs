@@ -107,6 +107,7 @@ impl Scenario {
         let mut failures = Vec::new();
         for (number, step) in (1..).zip(&self.steps) {
             world.run_until(step.at_us);
+            // Record the start values of the checkpoints that count from this step. It has the index `number - 1`.
             let later = self.steps[number - 1..].iter().flat_map(|step| &step.checkpoints);
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
             before.extend(from_here.map(|checkpoint| (checkpoint.location, checkpoint.observe(&world))));
@@ -217,7 +218,8 @@ impl Step {
         failures
     }
 
-    /// Plays the clip. Checks whether its events are visible and its question has one answer.
+    /// Plays the clip. Checks that the events in `shows` are visible in it, and that its question has exactly one right
+    /// answer. Returns the failures. `end` is the end of the run.
     fn watch(&self, world: &mut World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
         /// The length of each slice of the playback. It is short enough for the trace to still hold all events of the
         /// slice.

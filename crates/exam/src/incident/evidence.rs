@@ -59,6 +59,7 @@ impl IncidentRun {
     }
 }
 
+/// Returns the table that `kafka-consumer-groups --describe` would print, with its notice if the group is not stable.
 fn group(world: &World) -> Evidence {
     let rows = world.topics().flat_map(|topic| {
         let view = topic.view();
@@ -105,6 +106,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     ]
 }
 
+/// Returns the table that `kafka-topics --describe` would print for the lagging topic, which is the first.
 fn topic(world: &World) -> Evidence {
     let focus = world.first();
     let name = &focus.topic().name;
@@ -124,6 +126,7 @@ fn topic(world: &World) -> Evidence {
     }
 }
 
+/// Returns the table of the records written and processed per second, by partition and in total.
 fn rates(readings: &Readings) -> Evidence {
     let row = |name: String, rate_in: Change, rate_out: Change| {
         let rates = [rate_in.before, rate_out.before, rate_in.now, rate_out.now];
@@ -147,6 +150,7 @@ pub(super) fn milliseconds(us: u64) -> String {
     format!("{} ms", (us + 500) / 1_000)
 }
 
+/// Returns the table of each consumer's utilization and time per record.
 fn consumers(readings: &Readings) -> Evidence {
     let rows = readings.consumers.iter().map(|consumer| {
         vec![
@@ -163,6 +167,7 @@ fn consumers(readings: &Readings) -> Evidence {
     }
 }
 
+/// Returns the table that splits the time per record into the consumer's own code and its wait for the database.
 fn database(readings: &Readings) -> Evidence {
     let row = |name: &str, time: Change| vec![name.to_owned(), milliseconds(time.before), milliseconds(time.now)];
     let total = readings.mean(|consumer| consumer.record_us);
@@ -171,7 +176,7 @@ fn database(readings: &Readings) -> Evidence {
         before: total.before - waiting.before,
         now: total.now - waiting.now,
     };
-    // No incident has a lock before its fault.
+    // The database's utilization is that of its lock. No incident has a lock before its fault, so it was 0 % then.
     let lock = [
         "Utilization of the database",
         "0 %",
@@ -214,6 +219,7 @@ impl LogLine {
     }
 }
 
+/// Returns the table of the group's recent log lines, each with its count and its age.
 fn errors(readings: &Readings) -> Evidence {
     let rows = readings.log.iter();
     let rows = rows.map(|entry| {

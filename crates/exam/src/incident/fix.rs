@@ -118,6 +118,7 @@ impl Fix {
                 format!("add-partitions:{}", 2 * readings.partitions.len()),
                 more_consumers,
             ],
+            // Salt the busiest key, which is listed first.
             Self::Salt => Vec::from_iter(
                 readings
                     .keys
@@ -141,6 +142,7 @@ impl Fix {
             Self::AssignByRange => redeploy("group.remote.assignor=range"),
             Self::RollBack => match &run.incident.rollback {
                 Some(actions) => actions.clone(),
+                // No release has caused the trouble, so a rollback only restarts the consumers.
                 None => restart(readings.consumers.iter().map(|one| one.number)),
             },
             Self::Wait => Vec::new(),

@@ -22,7 +22,7 @@ pub struct OnCallMemory {
 }
 
 impl OnCallMemory {
-    /// Records whether the learner has recognised `cause`.
+    /// Records whether the learner has recognised `cause`, and keeps its id as that of the `last` incident.
     pub fn note(&mut self, cause: LagCause, is_recognised: bool) {
         cause.row().id.clone_into(&mut self.last);
         self.missed.retain(|id| *id != self.last);
@@ -63,7 +63,7 @@ impl OnCallMemory {
             all_with(&|cause| is_new(cause) && LagCause::BASIC.contains(&cause)),
             all_with(&is_new),
         ];
-        // Only an edited store can leave no cause.
+        // All lists are empty only if someone has edited the stored memory. Then any cause will do.
         let causes = by_priority.into_iter().find(|causes| !causes.is_empty());
         let cause = pick(random, &causes.unwrap_or(LagCause::ALL.into()));
         // A seed cannot be computed from its cause, so draw until one fits.

@@ -99,10 +99,12 @@ impl Incident {
     #[must_use]
     pub fn from_seed(seed: u32) -> Self {
         let mut random = Xoshiro256PlusPlus::seed_from_u64(seed.into());
-        // The last two causes have seeds of their own, so that other seeds keep the cause that older links have.
+        // The causes from `TooFewPartitions` on were added later. They have seeds of their own, so that the seed in an
+        // older link keeps its cause.
         let (first, later) = LagCause::ALL.split_at(LagCause::TooFewPartitions as usize);
         let cause = pick(&mut random, if LATER_SEEDS.contains(&seed) { later } else { first });
         let partitions = pick(&mut random, &[4, 6, 8]);
+        // Some causes need a consumer for each partition, and some need fewer.
         let consumers = match cause {
             LagCause::HotKey | LagCause::TooFewPartitions => partitions,
             LagCause::TooFewConsumers => partitions / 2,
@@ -110,8 +112,10 @@ impl Incident {
             _ => pick(&mut random, &[partitions / 2, partitions]),
         };
         let mut system = random.random_range(0..SYSTEMS.len() as u32) as usize;
-        // The fix of these gives up a key's ordering, so their task must not need it. The systems at even indexes do.
-        if matches!(cause, LagCause::PoisonPill | LagCause::TooFewPartitions) && system.is_multiple_of(2) {
+        // `SYSTEMS` has example applications, and those at even indexes need the ordering of each key. A cause whose
+        // fix gives that up takes the next application instead.
+        let fix_gives_up_ordering = matches!(cause, LagCause::PoisonPill | LagCause::TooFewPartitions);
+        if fix_gives_up_ordering && system.is_multiple_of(2) {
             system += 1;
         }
         let [topic, group, key_prefix] = SYSTEMS[system];
@@ -134,8 +138,10 @@ impl Incident {
         incident.script.seed = seed.into();
         incident.set_up(group);
         incident.add_fault();
-        // Other causes have it too, so that a second topic does not give the answer away. Failing records invite a DLQ,
-        // which is simulated only for a group with one topic.
+
+        // An uneven assignment needs a second topic with hardly any records. Other causes sometimes have one, too, so
+        // that it does not give the answer away. Not those with failing records: the learner may add a DLQ, which is
+        // simulated only for a group with one topic.
         let has_quiet_topic = match cause {
             LagCause::UnevenAssignment => true,
             LagCause::PoisonPill | LagCause::BadRelease => false,
@@ -158,7 +164,8 @@ impl Incident {
                 causes.push(cause);
             }
         }
-        // The cause's usual fix comes first, because it is the most tempting one.
+        // The right fix comes first, then the usual fix of each cause. The true cause is the first of these, so its
+        // usual fix is never cut off. Where that is not the right one, it is the most tempting.
         let mut fixes = vec![self.fix];
         fixes.extend(
             causes
@@ -183,12 +190,14 @@ impl Incident {
         script.set(Setting::RATE, self.rate);
         // Fewer requests make a faster run.
         script.set(Setting::LINGER_MS, 200);
+        // The producers must soon notice the partitions that a fix adds.
         script.set(Setting::METADATA_MAX_AGE_MS, 5_000);
 
         script.set(Setting::GROUP_ID, group);
         script.set(Setting::CONSUMERS, self.consumers);
         // Long polls would turn the chart into a sawtooth.
         script.set(Setting::MAX_POLL_RECORDS, 20);
+        // Each consumer is busy for 30 to 45 % of its time.
         self.set_load(0.3..0.45);
     }
 
@@ -239,10 +248,12 @@ impl Incident {
 
     /// Adds the settings and actions that bring about the cause. Some variants change the right fix.
     fn add_fault(&mut self) {
+        // The factor by which the work is to exceed the capacity. `set_load` draws from a range how busy an even load
+        // keeps each consumer, where 1 is fully busy. At `budget_ms` per record, a consumer just keeps up.
         let overload = self.random.random_range(OVERLOAD);
         match self.cause {
             LagCause::HotKey => {
-                // A salt would break the ordering. So most of the time goes to a call, which batching saves.
+                // A salt would break the ordering. So let a database call take most of the time, which batching saves.
                 if self.needs_ordering {
                     self.call_share = HIGH_CALL_SHARE;
                     self.fix = Fix::Batch;
@@ -250,7 +261,6 @@ impl Incident {
                 let percent = self.random.random_range(65..85);
                 // The hot key alone must give its consumer `overload` times the work that it can do.
                 let load = overload * 100.0 / f64::from(percent * self.consumers);
-                // `set_load` draws from a range how busy an even load keeps each consumer, where 1 is fully busy.
                 self.set_load(load..load + 0.01);
                 self.act(format!("keys:hot:{percent}"));
             }
@@ -260,7 +270,7 @@ impl Incident {
             }
             LagCause::SlowMember => {
                 let number = self.random.random_range(1..=self.consumers) as u8;
-                // At `budget_ms` per record, a consumer just keeps up.
+                // This consumer alone gets twice the overload.
                 let record_ms = (2.0 * overload * self.budget_ms()) as u64;
                 self.act(format!("slow:c{number}:{record_ms}"));
                 self.slow_host = Some((number, record_ms));
@@ -279,6 +289,7 @@ impl Incident {
                 self.script
                     .set(Setting::MAX_POLL_RECORDS, (8_000.0 / record_ms).round());
                 self.script.set(Setting::MAX_POLL_INTERVAL_MS, 5_000);
+                // The backlog from this stop fills that poll.
                 self.stop_consumers_until(ALERT_S - 4);
             }
             LagCause::MissingCommits => {
@@ -301,11 +312,13 @@ impl Incident {
                 self.act(format!("sink.delay.ms:{:.1}", (overload - load) * self.budget_ms()));
                 self.fix = Fix::AddConsumers;
             }
-            // All calls take one lock in turn, which limits the group however many consumers it has.
+            // All calls take one lock in turn, which limits the group however many consumers it has. A lock of
+            // `1_000 / rate` ms would just keep up, and this one is 1.2 times `overload` as long.
             LagCause::SlowDependency => self.act(format!("sink.lock.ms:{:.1}", 1_200.0 * overload / self.rate)),
             LagCause::BadRelease => {
                 self.script.set(Setting::RETRY_DELAYS_MS, 2_000);
                 let restarts = restart(1..=self.consumers as u8);
+                // A release restarts all consumers, and sets the share of records that fail.
                 let version = |percent: u8| [restarts.clone(), vec![format!("failure.percent:{percent}")]].concat();
                 version(100).into_iter().for_each(|action| self.act(action));
                 self.rollback = Some(version(0));

@@ -71,13 +71,15 @@ impl Readings {
         Some(format!("The key {} has {} % of the records.", key.name, key.percent))
     }
 
-    /// Looks for traffic that has outgrown the group. `is_at_limit` is whether each partition has its own consumer.
+    /// Looks for traffic that has outgrown the group. `is_at_limit` selects the case to look for: each partition has
+    /// its own consumer, or there are fewer.
     fn outgrown(&self, is_at_limit: bool) -> Option<String> {
         let is_saturated = |one: &ConsumerReadings| one.busy_percent >= SATURATED_PERCENT && !one.has_slowed();
         let Change { before, now } = self.rate_in;
         let has_risen_by_half = 2 * now >= 3 * before;
         let has_outgrown = self.consumers.iter().all(is_saturated) && has_risen_by_half;
-        if !has_outgrown || is_at_limit != (self.consumers.len() >= self.partitions.len()) {
+        let has_consumer_per_partition = self.consumers.len() >= self.partitions.len();
+        if !has_outgrown || has_consumer_per_partition != is_at_limit {
             return None;
         }
         let limit = match is_at_limit {
@@ -154,6 +156,7 @@ impl Readings {
             .iter()
             .all(|one| one.has_leader && one.rate_in.now <= one.rate_out.now + 1);
         let have_time = self.consumers.iter().all(|one| one.busy_percent < SATURATED_PERCENT);
+        // A rebalance loop processes records without committing them, too, but is another cause.
         if !keep_up || !have_time || self.lag_falls || self.rebalance_loop().is_some() {
             return None;
         }

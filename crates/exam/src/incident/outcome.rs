@@ -88,6 +88,7 @@ impl IncidentRun {
     fn trend(&self) -> Option<String> {
         let last = self.samples.last()?;
         let lag: u64 = last.lag.iter().sum();
+        // The lag of the partitions without a leader.
         let unreported = lag - last.total_reported_lag();
         Some(if unreported > 0 {
             let waiting = counted(unreported, "record");
@@ -116,11 +117,11 @@ impl IncidentRun {
         }
         // The one poison pill of an incident belongs in the DLQ.
         let poison_pills = u64::from(self.incident.cause == LagCause::PoisonPill);
-        let good = read(Metric::DEAD_LETTERS).saturating_sub(poison_pills);
-        if good > 0 {
+        let good_records = read(Metric::DEAD_LETTERS).saturating_sub(poison_pills);
+        if good_records > 0 {
             harms.push(format!(
                 "It retried {}, and moved them to the DLQ.",
-                counted(good, "good record")
+                counted(good_records, "good record")
             ));
         }
         if fix == Fix::AddPartitions && fix != self.incident.fix {

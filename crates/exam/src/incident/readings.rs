@@ -90,11 +90,13 @@ impl Windows<'_> {
         Change { before, now }
     }
 
+    /// Returns one consumer's recent utilization, and its times per record before the fault and now.
     fn consumer(&self, view: &ConsumerView) -> ConsumerReadings {
         let number = view.node.number();
         let record_us = |sample: &Sample| sample.record_us.get(&number).copied().unwrap_or(0);
         // The records that the consumer has processed in that second, times the time for each.
         let busy_us_in = |sample: &Sample| sample.by_consumer.get(&number).unwrap_or(&0) * record_us(sample);
+        // Takes the consumer's figure from the last sample of each window. `of` selects the figure, by consumer number.
         let change = |of: fn(&Sample) -> &ShortMap<u8, u64>| {
             let last = |samples: &[Sample]| of(&samples[samples.len() - 1]).get(&number).copied().unwrap_or(0);
             Change {
@@ -117,10 +119,12 @@ impl Windows<'_> {
 impl Readings {
     /// Reads a run that has stopped for the inspection.
     pub(super) fn new(run: &IncidentRun) -> Self {
-        // There is one sample per second. These end shortly before the earliest time at which a fault can begin.
+        // There is one sample per second. These start a little before the chart, and end shortly before the earliest
+        // time at which a fault can begin.
         const HEALTHY: Range<usize> = CHART_FROM_S as usize - 5..FAULT_S.start as usize - 2;
         let windows = Windows {
             before: &run.samples[HEALTHY],
+            // One more sample, as the baseline from which the counters rise.
             now: &run.samples[run.samples.len() - RECENT_S - 1..],
         };
         let view = run.world().first().view();
@@ -178,6 +182,7 @@ fn keys(run: &IncidentRun, samples: &[Sample]) -> Vec<KeyReadings> {
 
     let readings = counts.into_iter().take(MAX_KEYS).map(|(key, count)| KeyReadings {
         name: run.world().dictionary().key_text(*key).to_string(),
+        // Rounded to the nearest whole number.
         percent: (100 * count + total / 2) / total,
     });
     readings.collect()

@@ -65,6 +65,7 @@ pub(super) enum LogLine {
 }
 
 impl LogLine {
+    /// Returns the line that an event adds to the group's log, or `None` if it is not logged.
     fn of(event: &Event) -> Option<Self> {
         Some(match event.fact {
             Fact::AttemptFailed { partition, offset, .. } => Self::Failed {
@@ -161,7 +162,7 @@ impl IncidentRun {
         }
     }
 
-    /// Reads the current counters, and counts the events of the last second.
+    /// Reads the current counters, and counts the events of the last second: those after the first `events_before`.
     fn sample(&self, events_before: u64) -> Sample {
         let focus = self.world.first();
         let mut readings = observe::Readings::new(focus);
@@ -244,7 +245,7 @@ impl IncidentRun {
             terminal.interrupt(&mut world);
             terminal.poll(&mut world);
         }
-        terminal.take_output().into_iter().map(|(_, text)| text).collect()
+        terminal.take_output().into_iter().map(|(_stream, text)| text).collect()
     }
 
     /// Returns a copy of this run, which must have stopped for the inspection, in which `fix` has been applied.

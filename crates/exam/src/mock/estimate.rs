@@ -47,17 +47,18 @@ impl Estimate {
         answer.trim().parse().is_ok_and(|number| self.range.contains(&number))
     }
 
-    /// Asks for the consumers of the slowest work in the `best` design. It asks about the peak if the budget pays for that,
-    /// and else about the average. `None` if it pays for neither.
+    /// Creates the question of how many consumers the slowest group of the `best` design needs. It asks about the peak
+    /// if the budget pays for that, and else about the average. `None` if it pays for neither.
     fn consumers(best: &Design) -> Option<Self> {
         let (index, group) = slowest_group(best)?;
         let work_us = group.record_us();
+        // The most consumers that the budget pays for.
         let affordable = (1..=u8::MAX)
             .take_while(|count| is_in_budget(best, index, *count))
             .last()?;
         let busy_consumers = |rate: u64| (rate * work_us) as f64 / 1e6;
         let rates = [("At the peak", best.peak_rate()), ("On average", best.usual_rate())];
-        // With fewer, the interviewer would object to the design.
+        // The consumers that keep the usual utilization within its limit. With fewer, the interviewer would object.
         let with_headroom = busy_consumers(best.usual_rate()) * 100.0 / MAX_UTILIZATION_PERCENT as f64;
         let needed = |rate: u64| busy_consumers(rate).max(with_headroom).ceil().max(1.0);
         let (when, rate) = rates.into_iter().find(|(_, rate)| needed(*rate) <= affordable.into())?;
@@ -99,6 +100,7 @@ impl Estimate {
         })
     }
 
+    /// Creates the question of how much disk the topic needs at its average rate.
     fn disk(design: &Design) -> Self {
         let rate = design.usual_rate();
         let bytes = record_bytes(design);
@@ -118,6 +120,7 @@ impl Estimate {
         )
     }
 
+    /// Creates the question of the peak write throughput, with replication.
     fn throughput(design: &Design) -> Self {
         let peak = design.peak_rate();
         let bytes = record_bytes(design);
@@ -135,7 +138,7 @@ impl Estimate {
     }
 
     /// Creates a question that accepts answers within a factor of two of `exact`. This forgives rounding, but not a
-    /// forgotten replication factor.
+    /// forgotten replication factor. `product` spells out the multiplication that gives `exact`.
     fn within_a_factor_of_two(
         question: &'static str,
         facts: String,

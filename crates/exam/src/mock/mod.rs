@@ -146,6 +146,7 @@ impl MockInterview {
             hints: Vec::new(),
             opened_objections: Vec::new(),
             choices: Vec::new(),
+            // The seed of the incident that the candidate must diagnose.
             incident: Some(random.next_u32()),
             named_cause: None,
             first_fix: None,

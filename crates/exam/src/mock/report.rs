@@ -69,7 +69,7 @@ impl MockReport {
             format!("Spoken answers, by your own ticks: {}", score(&questions)),
             questions,
         );
-        // In an interview from an earlier version, only these two parts have the current form.
+        // A stored interview without a seed is from an earlier version. Only these two of its parts can be reported.
         let sections = match interview.seed {
             None => vec![design, ticks],
             Some(_) => vec![
@@ -166,10 +166,11 @@ fn estimate(interview: &MockInterview) -> Option<ReportLine> {
 
 /// Returns the report lines on the result of the first test and on the hints used.
 fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
-    // An interview from an earlier version has recorded neither.
+    // A stored interview without a seed is from an earlier version, which recorded neither.
     if interview.seed.is_none() {
         return Vec::new();
     }
+    // Lists the titles of the requirements whose index is wanted. `None` if there are none.
     let titles_where = |is_wanted: &dyn Fn(usize) -> bool| {
         let requirements = challenge.requirements.iter().enumerate();
         let wanted = requirements.filter(|(index, _)| is_wanted(*index));
@@ -193,6 +194,7 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
         .opened_objections
         .iter()
         .map(|title| format!("the objection “{title}”"));
+    // Opening an objection of the interviewer counts as help, like a hint for a requirement.
     let helped = listed(
         titles_where(&|index| interview.hints.contains(&index))
             .into_iter()

@@ -76,13 +76,15 @@ impl Clarification {
         let limits_any = |flaws: &[ViolationKind]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
-            // After an outage or a poison pill, latency is only a part of the requirement.
+            // A latency limit after an outage or a poison pill belongs to the question about that, unless there is a
+            // peak, too.
             Self::Latency => limits_any(&[ViolationKind::Late]) && (is_peak || !is_outage && !is_poison_pill),
             // Every requirement limits lost records. It is about durability if it does not also limit duplicates or
             // latency.
             Self::Durability => {
                 any_scenario(&FaultScenario::has_faults) && !limits_any(&[ViolationKind::Twice, ViolationKind::Late])
             }
+            // Duplicates during an outage belong to the question about the outage.
             Self::Duplicates => limits_any(&[ViolationKind::Twice]) && !is_outage,
             Self::Ordering => limits_any(&[ViolationKind::OutOfOrder]),
             Self::Outage => is_outage,

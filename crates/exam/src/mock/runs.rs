@@ -75,7 +75,7 @@ impl MockRuns {
         }
         Ok(Self {
             follow_ups,
-            // The sentences present the design. For a flawed one, they present the best known design instead.
+            // Sentences with which to present the design. For a flawed one, they present the best known design instead.
             sentences: if is_good { design } else { best_design(challenge)? }.sentences(),
             marks,
             first_test: requirements_met(&first),

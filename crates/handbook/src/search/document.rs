@@ -113,6 +113,7 @@ fn term(name: &str, explanation: &Text, glossary: &Glossary) -> Option<Document>
     let (lesson, step) = Glossary::moment_of(name)?;
     // The glossary has its terms in lower case. The list of lessons knows how `ISR` and `MirrorMaker` are written.
     let written = ListedLesson::all().flat_map(|lesson| lesson.words.split(", ").chain(lesson.term.split(", ")));
+    // The first letter does not count, because any word can start with a capital.
     let has_capitals = |word: &&str| word.chars().skip(1).any(char::is_uppercase);
     let title = written
         .filter(has_capitals)

@@ -49,6 +49,7 @@ impl SearchIndex {
     /// Scores each word stem of the next document. A stem gets the points of the best field that has it, and up to
     /// `IN_TEXT` more for its occurrences in the body text, with diminishing returns.
     fn add_words(&mut self, document: &Document) {
+        // For each stem: the points of its best field, and its count in the body text.
         let mut occurrences: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         let fields = [
             (&document.names, IN_NAME),
@@ -69,10 +70,8 @@ impl SearchIndex {
         }
         for (stem, (best, in_text)) in occurrences {
             let points = best + IN_TEXT * in_text / (in_text + OCCURRENCES_FOR_HALF);
-            self.by_stem
-                .entry(stem)
-                .or_default()
-                .insert(self.documents.len(), points);
+            let document_index = self.documents.len();
+            self.by_stem.entry(stem).or_default().insert(document_index, points);
         }
     }
 

@@ -65,6 +65,7 @@ impl SearchIndex {
 
         let wanted = without_stop_words(corrected_words.clone());
         let scores = self.scores(&corrected_words, &wanted);
+        // Keep the documents that match the most words, provided that these are more than half of the wanted ones.
         let max_matched = scores.values().map(|score| score.words).max().unwrap_or(0);
         let has_most_words = |(_, score): &(usize, Score)| score.words == max_matched && 2 * max_matched > wanted.len();
         let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(has_most_words).collect();
@@ -167,6 +168,7 @@ impl SearchIndex {
         nearest.map(|(_, known, _)| known)
     }
 
+    /// Builds the search result for a document that has scored `points`. The query's `stems` choose its excerpt.
     fn hit(&self, document: &Document, points: u32, stems: &[&str]) -> Hit {
         let excerpt = match document.kind {
             HitKind::Term => document.text.clone(),
@@ -190,10 +192,12 @@ impl SearchIndex {
             stems.iter().filter(|stem| own.contains(stem)).count()
         };
         let sentences = text.lines().flat_map(|line| line.split_inclusive(". "));
+        // `max_by_key` would take the last of equals.
         let best = sentences
             .min_by_key(|sentence| Reverse(count(sentence)))
             .unwrap_or("")
             .trim();
+        // Cut a long sentence after its last whole word that fits.
         match best.char_indices().nth(MAX_LETTERS) {
             Some((end, _)) => format!("{} …", best[..end].rsplit_once(' ').map_or("", |(start, _)| start)),
             None => best.to_owned(),

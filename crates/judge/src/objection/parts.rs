@@ -79,6 +79,7 @@ pub(super) struct Client {
 }
 
 impl DesignParts {
+    /// Collects the topics, producers and consumer groups of a design, each with the settings that the rules check.
     pub(super) fn new(design: &Setup) -> Self {
         let groups = design.indexed_groups();
         let groups = groups.filter(|(_, group)| group.consumers > 0);
@@ -86,6 +87,7 @@ impl DesignParts {
             label: format!("the consumer {}", group.name()),
             settings: group_settings(design, index),
         });
+        // Producers of one topic whose partitioners use different hashes put a key into different partitions.
         let has_two_hashes = design.topics.iter().any(|topic| {
             let partitioners = topic.producer.partitioners.iter();
             let hashes: Vec<_> = partitioners.filter_map(|class| class.by_key().hash()).collect();
@@ -167,6 +169,7 @@ fn group_settings(design: &Setup, index: GroupIndex) -> Settings {
     } else {
         &[]
     };
+    // `changed` leaves out the settings that have their default. Those that the rules need anyway are set afterwards.
     let mut settings = Settings::changed(design, index.0, &[OF_GROUPS, commit_interval].concat());
     settings.set(Setting::ENABLE_AUTO_COMMIT, group.consumer.auto_commit);
     add_load(&mut settings, design, index);

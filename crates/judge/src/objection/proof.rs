@@ -47,6 +47,7 @@ impl Proof {
         let pair = |pair_index: usize| {
             let case = cases[pair_index % cases.len()];
             let topic = topic_of(case);
+            // Each round through the cases aims its faults at the next partition.
             let partition = pair_index / cases.len() % topic.replicas.len();
             Pair::new(risk.rule, case, &topic, &topic.replicas[partition], pair_index as u64)
         };
@@ -162,6 +163,7 @@ fn prepare(script: &mut Script, case: &Case, topic: &PlacedTopic, is_remedied: b
             } else {
                 client.settings.clone()
             };
+            // A rule about consumers applies the settings that it needs by itself, when it injects its faults.
             if matches!(case.subject, Subject::Producer(_)) {
                 settings.apply_to_producers(script);
             }

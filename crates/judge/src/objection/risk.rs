@@ -52,6 +52,7 @@ impl<'d> Risk<'d> {
 
     /// Applies `rule` to the design. Each part that it flags becomes a case, with the change that would fix it.
     fn new(rule: &'static Rule, parts: &'d DesignParts) -> Self {
+        // A check returns the change that would fix a part, or `None` if the part is fine.
         let flagged = |clients: &'d [Client], subject: fn(&'d Client) -> _, check: fn(&Settings) -> _| {
             let flag = |client: &'d Client| Some((subject(client), check(&client.settings)?));
             clients.iter().filter_map(flag).collect()

@@ -38,6 +38,7 @@ impl Scenario {
             // The settings whose value is unknown after a mistake in the file.
             let mut doubts = UncertainSettings::default();
             let values = read_setup(&mut root, &mut setup, &mut doubts, errors);
+            // Report the settings that the challenge fixes. `read_setup` has already reported the unknown ones.
             for value in &values {
                 if let Ok(Err(message)) = named(value).map(|scoped| Challenge::check_choice(scoped.setting)) {
                     errors.add(value.name_error(message));
@@ -75,6 +76,7 @@ impl Scenario {
                 insert(&mut settings, setting, "");
             }
         }
+        // An implicit table is left out of the file if it is empty.
         settings.set_implicit(true);
         file["settings"] = Item::Table(settings);
 
@@ -83,7 +85,8 @@ impl Scenario {
             for (index, name) in design.names(scope).into_iter().enumerate() {
                 let mut table = Table::from_iter([("name", name)]);
                 for setting in chosen(scope) {
-                    // Write only what differs from the value that reading the file would start from.
+                    // Write only what differs from the value that reading the file would start from. The first topic or
+                    // group starts as that of the challenge, and a further one has the inherited or the default value.
                     let usual = match index {
                         0 => setting.read_of(Some(0), &self.setup),
                         _ if setting.is_inherited() => setting.read(&self.setup),

@@ -126,7 +126,7 @@ impl FaultRole {
     }
 }
 
-/// Reads one `[[challenge.trouble]]`. `databases` has the names that its actions can refer to.
+/// Reads one fault scenario, which the file calls a trouble. `databases` has the names that its actions can refer to.
 pub(super) fn read(
     mut table: Table,
     databases: &[&str],
@@ -190,6 +190,7 @@ fn read_steps(
     Ok(actions.into_iter().map(step).collect())
 }
 
+/// Reads the `do` of a fault scenario: a poison pill, or an action that names its nodes by role, such as the leader.
 fn read_action(value: &Value) -> FieldResult<FaultAction> {
     let text = value.line()?;
     if text == "broken-record" {
@@ -204,7 +205,10 @@ fn read_action(value: &Value) -> FieldResult<FaultAction> {
     };
     let command = FaultRole::fill(text, examples).map_err(|message| value.error(message))?;
     // The command names a topic or a group, or applies to one.
-    let depends_on_design = |command: &Command| command.split().0.is_some() || command.fact().scope() != Scope::Run;
+    let depends_on_design = |command: &Command| {
+        let (topic_or_group, _) = command.split();
+        topic_or_group.is_some() || command.fact().scope() != Scope::Run
+    };
     if command.as_ref().is_some_and(depends_on_design) {
         let message = "a trouble cannot know the topics and groups of a design: use set, or an action on a role";
         return Err(value.error(message.to_owned()));
@@ -212,6 +216,7 @@ fn read_action(value: &Value) -> FieldResult<FaultAction> {
     Ok(FaultAction::Do(text.to_owned()))
 }
 
+/// Reads one entry of a fault scenario's `set`. Only [`SETTINGS`] are allowed, because the others belong to the design.
 fn read_setting(value: &Value, setup: &Setup) -> FieldResult<FaultAction> {
     let setting = named(value)?.setting;
     if !SETTINGS.iter().any(|own| own.name == value.name()) {
@@ -220,6 +225,7 @@ fn read_setting(value: &Value, setup: &Setup) -> FieldResult<FaultAction> {
             SETTINGS.map(|own| own.name).join(", ")
         )));
     }
+    // The records come either from producers or from a service, and each has its own settings for the load.
     let has_service = !setup.systems.service_topic.is_empty();
     if has_service && [Setting::RATE, Setting::KEYS].contains(&setting) {
         return Err(value.name_error("the source is a service: set service.rate".to_owned()));

@@ -180,6 +180,7 @@ impl Challenge {
         for group in setup.groups.iter_mut() {
             let application = &mut group.application;
             let sink = &group.downstream;
+            // A record takes as long as a write to the group's database. A stream step has none, and takes `step_us`.
             application.processing_us = self.database(&sink.name).map_or(self.step_us, |database| {
                 database.write_us + if sink.dedup { database.dedup_us } else { 0 }
             });

@@ -138,6 +138,7 @@ impl Challenge {
                 if *kind == ViolationKind::Late && (in_outage || is_for_outage) {
                     continue;
                 }
+                // What only an outage excuses is forbidden without one.
                 let allowed = if allowance_applies { *limit } else { 0 };
                 let max = laxest.entry(*kind).or_default();
                 *max = (*max).max(allowed);

@@ -58,6 +58,7 @@ pub(crate) fn read(
     let [record, subject] = ["record", "subject"].map(|name| table.read(name, errors, |v| v.line().map(str::to_owned)));
     let step_us = table.read("step_ms", errors, read_millis);
     let prices = read_prices(&table, errors);
+    // The cost of the best known design, the number of seeds, and the length of a run's fault-free beginning.
     let best_cost = table.read("best", errors, |best| best.integer(1..=1_000_000_000));
     let seeds = table.read_if_there("seeds", errors, |seeds| seeds.integer(5..=100));
     let healthy_until_us = table.read("healthy", errors, |healthy| match healthy.seconds()? {
@@ -65,6 +66,7 @@ pub(crate) fn read(
         _ => Err(healthy.error("healthy must be 1 to 60 seconds".to_owned())),
     });
 
+    // The file calls a fault scenario a trouble, and a requirement a demand. The range limits how many there are.
     let [databases, fault_scenarios, requirements] = [
         ("database", "a database", 1..=4),
         ("trouble", "a trouble", 1..=12),
@@ -182,6 +184,7 @@ fn read_millis(value: &Value) -> FieldResult<Micros> {
     us.ok_or_else(|| value.error(format!("{} must be 0 to 600 000 milliseconds", value.name())))
 }
 
+/// Reads the optional table `prices`. A price that is left out is the usual one.
 fn read_prices(table: &Table, errors: &mut ErrorCollector) -> Result<Prices, ErrorReported> {
     let Some(mut prices) = table.read_if_there("prices", errors, |prices| prices.table("prices"))? else {
         return Ok(USUAL_PRICES);
@@ -198,6 +201,7 @@ fn read_prices(table: &Table, errors: &mut ErrorCollector) -> Result<Prices, Err
     })
 }
 
+/// Reads one `[[challenge.database]]`: what the database must receive, and how long a write to it takes.
 fn read_database(mut table: Table, errors: &mut ErrorCollector) -> Result<ChallengeDatabase, ErrorReported> {
     table.only(
         &["name", "needs", "window_ms", "write_ms", "round_trip_ms", "dedup_ms"],

@@ -74,7 +74,7 @@ impl ControlChange {
             Self::Action(command @ Command::AddPartitions(_)) => check_command(command),
             Self::Action(command) => check_command(command).and_then(|()| check_nodes(command, setup)),
         };
-        // Mistakes in the setup itself are reported at their own location.
+        // If the setup is invalid even without the change, that mistake is reported at its own location.
         match checked {
             Err(problem) if validate(setup).is_ok() => Err(problem.message),
             _ => Ok(()),
@@ -124,6 +124,7 @@ impl MeasuredChange {
     /// `around` has the texts before and after the braces.
     fn read(inside: &str, around: [&str; 2], known: &ReferenceScope) -> Result<Self, String> {
         let words: Vec<&str> = inside.split_whitespace().collect();
+        // `plus` is the number to add, or `None` if it cannot be parsed.
         let (words, plus) = match words[..] {
             [ref words @ .., sign @ ("+" | "-"), number] => (words, format!("{sign}{number}").parse().ok()),
             _ => (&words[..], Some(0)),
@@ -139,6 +140,7 @@ impl MeasuredChange {
         };
 
         let metric = Metric::named(name)?;
+        // After `of`, a number is a partition, and anything else is a key.
         let partition = of.and_then(|of| of.parse().ok());
         let key = if partition.is_some() { None } else { of };
         if let Some(index) = partition {

@@ -106,6 +106,7 @@ fn read_permille(speed: &Value) -> FieldResult<u32> {
     }
 }
 
+/// Reads the one field that says whether the control is a slider, a choice, a button, or a field for a key.
 fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector) -> Result<ControlKind, ErrorReported> {
     let given: Vec<Value> = KINDS.iter().filter_map(|kind| table.get(kind)).collect();
     let [value] = &given[..] else {
@@ -117,9 +118,11 @@ fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector)
     match value.name() {
         "slider" => read_values(table, value, MAX_STOPS, known, errors).map(ControlKind::Slider),
         "choice" => read_values(table, value, MAX_OPTIONS, known, errors).map(ControlKind::Choice),
+        // A button has no value, so the placeholder `VALUE` is replaced with itself.
         "button" => table
             .read("do", errors, |effects| read_effects(effects, VALUE, known))
             .map(ControlKind::Button),
+        // The remaining kind is `key`.
         _ => {
             if let Some(effects) = table.get("do") {
                 errors.add(effects.name_error("a field for a key sends a record, and has no do".to_owned()));
@@ -131,7 +134,8 @@ fn read_kind(table: &Table, known: &ReferenceScope, errors: &mut ErrorCollector)
     }
 }
 
-/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ words = "none", do = "key:subject" }, 2, 4]`.
+/// Reads the values of a slider or a choice from `list`: `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ words
+/// = "none", do = "key:subject" }, 2, 4]`. `words` is a value's label, and `do` has its effects.
 fn read_values(
     control: &Table,
     list: &Value,
@@ -173,6 +177,7 @@ fn read_values(
         Ok(ControlValue { label, effects })
     };
     let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, ErrorReported>>()?;
+    // If two neighbours have the same effects, the placeholder is probably missing from `do`.
     if let Some([one, other]) = values.windows(2).find(|pair| pair[0].effects == pair[1].effects) {
         let one = &one.label;
         let other = &other.label;

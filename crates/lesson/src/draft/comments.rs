@@ -44,14 +44,14 @@ fn line_start(text: &str, byte: usize) -> usize {
         .lex()
         .filter(|token| token.kind() == TokenKind::Newline);
     let starts = line_ends.map(|token| token.span().end());
-    let mut previous = 0;
+    let mut previous_start = 0;
     let mut start = 0;
     for next in starts.take_while(|next| *next <= byte) {
-        previous = start;
+        previous_start = start;
         start = next;
     }
-    if text[previous..].starts_with("[[") {
-        previous
+    if text[previous_start..].starts_with("[[") {
+        previous_start
     } else {
         start
     }

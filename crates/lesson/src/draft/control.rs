@@ -46,6 +46,7 @@ impl Draft {
             .map(|(name, item)| (name, item.clone()))
             .collect();
         let control = step.key("control");
+        // The first field of an example is its label.
         let label = table
             .iter()
             .next()

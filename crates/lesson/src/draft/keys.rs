@@ -41,6 +41,7 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
     let settings = document.get("settings").and_then(Item::as_table);
     let tables = lists.into_iter().flatten().flatten().chain(settings);
     let mut keys: Vec<(Range<usize>, String)> = Vec::new();
+    // Find the span and the name of each setting's key. `path` has the parts of a dotted key.
     for (path, _) in tables
         .filter(|table| !table.is_dotted())
         .flat_map(|table| table.get_values())
@@ -51,6 +52,7 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
         let parts: Vec<&str> = path.iter().map(|key| key.get()).collect();
         keys.push((end - line.trim_start().len()..end, parts.join(".")));
     }
+    // Copy the text in order, with each key replaced.
     sort_by_key(&mut keys, |(span, _)| span.start);
     let mut respelled = String::new();
     let mut copied_until = 0;

@@ -34,8 +34,9 @@ impl Draft {
         entries.into_iter().map(mark).filter(|mark| !is_view(mark)).collect()
     }
 
-    /// Adds a highlight of the target `name`, unless the step already has one. `name` refers to a broker by index,
-    /// which is converted to the broker's id. Returns the path of the label field.
+    /// Adds a highlight of the target `name`, unless the step already has one. Returns the path of the label field.
+    /// `name` has a broker's position in the cluster, but a file needs its configured id. If the draft's run is
+    /// invalid, the position serves as the id.
     pub fn add_mark(&mut self, step: usize, name: &str) -> FieldPath {
         let id = |position| {
             let run = self.scenario_of_run();

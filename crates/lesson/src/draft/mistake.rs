@@ -65,8 +65,9 @@ impl DraftMistake {
     /// so the parser could only point at the table around it.
     fn point_at(&mut self, missing: &Missing) {
         match missing {
+            // The checkpoint is the condition of a choice: its path has a part `choices`.
             Missing::Bounds if self.path.passes("choices") => {
-                // The form labels the bounds differently from the file.
+                // The form labels the bounds differently from the file. The parser points at their sibling `observe`.
                 self.message = "say for which numbers it is right".to_owned();
                 self.path = self.path.parent().unwrap_or_default().key("at_least");
             }

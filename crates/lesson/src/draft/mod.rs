@@ -89,7 +89,8 @@ impl Draft {
         })
     }
 
-    /// Whether the fields that the editor's forms expect to be lists and tables have those types.
+    /// Whether the file has format 1, and the fields that the editor's forms expect to be lists and tables have those
+    /// types. A missing list or table fits.
     fn fits_forms(&self) -> bool {
         let is_table = |path: &FieldPath| self.item(path).is_none_or(Item::is_table_like);
         let is_list = |path: &FieldPath| self.item(path).is_none_or(|item| list::len(item).is_some());
@@ -99,16 +100,15 @@ impl Draft {
             (is_table(&ask) && is_table(&ask.key("number")) && has_tables(&choices))
                 && (self.entries(&choices).iter()).all(|choice| has_tables(&choice.key("when")))
         };
+        let step_fits = |step: &FieldPath| {
+            question_fits(step.key("ask")) && is_table(&step.key("control")) && is_list(&step.key("draw"))
+        };
         let steps = FieldPath::new("step");
         let script = FieldPath::new("script");
         self.text(&FieldPath::new("format")) == "1"
             && is_list(&FieldPath::new("remember"))
             && has_tables(&steps)
-            && self.entries(&steps).iter().all(|step| question_fits(step.key("ask")))
-            && self
-                .entries(&steps)
-                .iter()
-                .all(|step| is_table(&step.key("control")) && is_list(&step.key("draw")))
+            && self.entries(&steps).iter().all(step_fits)
             && is_table(&script)
             && SCRIPT.iter().all(|name| has_tables(&script.key(name)))
     }
@@ -157,14 +157,18 @@ impl Draft {
         let until = FieldPath::new("until");
         let end_us = self.end_of_steps();
         if !self.has(&until) || self.micros(&until).is_some_and(|until_us| until_us < end_us) {
+            // Round up to whole seconds, and to at least one.
             draft.set_micros(&until, end_us.div_ceil(SECOND).max(1).saturating_mul(SECOND));
         }
         draft.to_string()
     }
 
+    /// Removes the fields that the author has emptied in the editor's forms, and the list `remember` if it is empty.
     fn remove_empty_fields(&mut self) {
         let mut empty = Vec::new();
         path::walk(self.document.as_item(), &FieldPath::default(), &mut |path, item| {
+            // The forms edit the top-level fields, the steps and `remember`. All other fields stay as they were
+            // written.
             let has_form = path.len() == 1 || path.starts_with("step") || path.starts_with("remember");
             if has_form && item.as_str() == Some("") {
                 empty.push(path.clone());

@@ -8,7 +8,8 @@ use proptest::prelude::*;
 /// escape.
 const TYPED: &str = r#"[0-9]{0,2}|[0-9]{25}|[a#'"\\\r\n\[é.-]{0,8}"#;
 
-/// Applies one edit, as a button or field of the editor would. `kind` selects the edit.
+/// Applies one edit, as a button or field of the editor would. The arguments are random: `kind` selects the edit,
+/// `number` selects its step, time or entry, and `text` is what the author types.
 fn change(draft: &mut Draft, kind: u8, number: usize, text: &str) {
     let index = number % draft.step_count().max(1);
     let step = FieldPath::step(index);

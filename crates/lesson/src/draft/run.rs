@@ -133,6 +133,7 @@ impl Draft {
             if old.map(assignments) == new.map(assignments) {
                 continue;
             }
+            // Update, remove or add the draft's own table, so that it matches the one in `after`.
             match (find(self, &name), new.and_then(Item::as_table)) {
                 (Some(own), Some(_)) => self.apply_settings(&own, old, new),
                 (Some(own), None) => self.remove(&own),

@@ -165,19 +165,20 @@ impl Draft {
     /// the new order.
     fn renumber(&mut self, order: &[usize]) {
         let steps = FieldPath::new("step");
-        let mut found = Vec::new();
+        let mut since_fields = Vec::new();
         let Some(item) = self.item(&steps) else { return };
         walk(item, &steps, &mut |path, item| {
             if let Some(number) = item.as_integer()
                 && path.ends_with("since")
             {
-                found.push((path.clone(), number));
+                since_fields.push((path.clone(), number));
             }
         });
         // `since` counts steps from 1. A checkpoint in `expect` that counts from a removed step is removed too. Go from
         // the end, so that the indexes stay valid.
-        for (since, number) in found.into_iter().rev() {
-            match (order.iter().position(|old| *old as i64 + 1 == number), since.parent()) {
+        for (since, number) in since_fields.into_iter().rev() {
+            let new_index = order.iter().position(|old| *old as i64 + 1 == number);
+            match (new_index, since.parent()) {
                 (Some(new), _) => self.set_number(&since, &(new + 1).to_string()),
                 (None, Some(checkpoint)) if checkpoint.index_in("expect").is_some() => self.remove(&checkpoint),
                 (None, _) => {}

@@ -88,6 +88,7 @@ impl<S: DraftStorage> DraftStore<S> {
                 // An earlier version of the editor stored the fields as JSON.
                 None => stored_json::read(&content["lesson"])?,
             };
+            // `seen` is for noticing changes by other tabs. `turn` is a sequence number that rises with each change.
             let seen = Some(content);
             Some(StoredDraft { draft, key, turn, seen })
         };
@@ -114,7 +115,7 @@ impl<S: DraftStorage> DraftStore<S> {
         let turns = self
             .stored_keys()
             .into_iter()
-            .filter_map(|key| Some(self.entry(&key)?.1));
+            .filter_map(|key| self.entry(&key).map(|(_, turn)| turn));
         let newest = turns.chain(self.refused.iter().map(|draft| draft.turn)).max();
         stored.turn = newest.unwrap_or(0).saturating_add(1);
 

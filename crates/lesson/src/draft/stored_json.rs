@@ -14,20 +14,23 @@ const LEADING: [&str; 10] = [
 
 /// Converts a lesson stored as JSON to a draft. Returns `None` if the JSON does not have the shape of a lesson.
 pub(super) fn read(lesson: &Json) -> Option<Draft> {
+    // A lesson has a list of steps.
     lesson["step"].as_array()?;
     let mut draft = Draft::default();
+    // A new draft already has its `format`.
     let fields = lesson.as_object()?.iter();
     for (name, json) in fields.filter(|(name, json)| *name != "format" && !json.is_null()) {
-        // Only the first three have settings, whose dotted names the JSON has nested. `with_headers` writes a table as
-        // `[name]` instead of inline.
+        // The JSON has nested the dotted names of settings. `with_headers` writes a table as `[name]` instead of
+        // inline, which is done only for the known top-level `FIELDS`.
+        let has_settings = matches!(name.as_str(), "settings" | "topic" | "group");
         let item = match name.as_str() {
-            "settings" | "topic" | "group" => with_headers(value(json, true)),
             "step" if json.as_array().is_some_and(Vec::is_empty) => continue,
-            _ if FIELDS.contains(&name.as_str()) => with_headers(value(json, false)),
-            _ => Item::Value(value(json, false)),
+            _ if has_settings || FIELDS.contains(&name.as_str()) => with_headers(value(json, has_settings)),
+            _ => Item::Value(value(json, has_settings)),
         };
         draft.add(&FieldPath::default(), name, item);
     }
+    // A step's question gets a header, too: `[step.ask]`.
     for step in 0..draft.step_count() {
         if let Some(Item::Table(step)) = draft.item_mut(&FieldPath::step(step))
             && let Some(Item::Value(ask)) = step.remove("ask")
@@ -69,6 +72,7 @@ fn value(json: &Json, has_settings: bool) -> Value {
         Json::Object(_) if json["#"].is_string() => bare(json["#"].as_str().unwrap_or_default()),
         Json::Object(fields) => {
             let mut fields: Vec<_> = fields.iter().filter(|(_, field)| !field.is_null()).collect();
+            // JSON has lost the order of the fields, so those in `LEADING` are put first.
             sort_by_key(&mut fields, |(name, _)| {
                 LEADING.iter().position(|first| first == name).unwrap_or(usize::MAX)
             });

@@ -9,6 +9,7 @@ use partitura_engine::setup::{GroupSetup, Limits, Scope, Setting, Setup, find_na
 /// as `payments/acks`.
 ///
 /// `settings` are the fields of `[settings]`. If they do not name the first topic or group, the first table names it.
+/// `doubts` collects the settings that a mistake has left unknown, so that they cause no further errors.
 pub(crate) fn read<'a>(
     root: &Table<'a>,
     scope: Scope,
@@ -35,6 +36,7 @@ pub(crate) fn read<'a>(
     let mut names_the_first = settings.iter().all(|value| value.name() != name_setting.name);
     let mut seen: Vec<String> = Vec::new();
     for table in tables.iter().take(ErrorCollector::MAX) {
+        // Read the table's name, and add its topic or group to the setup if it is new.
         let name = table.read("name", errors, |value| {
             let name = name_setting
                 .canonical(value.line()?)
@@ -64,8 +66,9 @@ pub(crate) fn read<'a>(
             doubts.add(list_setting.name);
             continue;
         };
+        // Qualify each of the table's settings with that name, unless it belongs elsewhere.
         for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
-            // Producers and consumers both have a `client.id`. In a group's table it is the consumer's.
+            // Producers and consumers both have a `client.id`. In a group's table it means `group.client.id`.
             let is_of_consumer = scope == Scope::Group && value.name() == Setting::CLIENT_ID.name;
             let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {

@@ -54,12 +54,15 @@ impl Scenario {
     }
 }
 
-/// Reads all parts of the file, also after a mistake, so that all mistakes are reported.
+/// Reads all parts of the file, also after a mistake, so that all mistakes are reported. `doubts` collects the settings
+/// that a mistake has left unknown, so that they cause no further errors.
 fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
     if let Some(format) = root.get("format") {
         check_format(&format, errors)?;
     }
     root.only(&FIELDS, errors);
+
+    // Build the setup from the settings, the seed and the script.
     let mut doubts = UncertainSettings::default();
     let mut setup = Setup::new(0, "events");
     let settings = read_setup(&mut root, &mut setup, &mut doubts, errors);
@@ -70,7 +73,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
         script::read_bursts(script, &mut setup, &doubts, errors);
         script::read_events(script, &mut setup, &mut doubts, errors);
     }
-    // Traffic that only the script has needs keys, too. A topic for which they fail is reported as one without keys.
+    // A topic that gets records only from the script needs keys, too. If this fails, `report_problems` says so.
     _ = apply_default_keys(&mut setup);
     let locate = |problem: &SetupProblem| settings::locate_problem(&root, &settings, problem);
     settings::report_problems(&setup, &mut doubts, errors, locate);
@@ -83,6 +86,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
         }
     }
 
+    // Read the rest of the lesson, whose references are checked against that setup.
     let glossary = read_glossary(&root, errors);
     let until_us = root.read("until", errors, read_until);
     let view = root.read_if_there("view", errors, view::read);

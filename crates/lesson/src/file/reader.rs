@@ -37,7 +37,8 @@ pub(crate) struct Value<'a> {
     value: &'a DeValue<'a>,
 }
 
-/// Parses the file as TOML, and passes its root table to `read`.
+/// Parses the file as TOML, and passes its root table to `read`. `what` names that table in error messages. Returns the
+/// result, or all mistakes.
 pub(crate) fn read_file<T>(
     source: &str,
     what: &'static str,
@@ -77,6 +78,7 @@ fn report_syntax_errors(
     for error in errors.iter().take(ErrorCollector::MAX) {
         let span = error.span().unwrap_or(0..0);
         let mut message = error.message().replace('\n', ", ");
+        // In TOML, `a = 1` and `a.b = 2` clash unless the keys are quoted.
         if message.contains("dotted key") || message.contains("duplicate key") {
             message.extend(hint_to_quote(source, span.start));
         }

@@ -19,7 +19,9 @@ const MAX_EVENTS: usize = 10_000;
 const MAX_ACTIONS: usize = 1_000;
 const MAX_BURSTS: usize = 1_000;
 
-/// Opens `[script]`. If it cannot be read, the scenario's keys and partitions are unknown.
+/// Returns the table `[script]`, or `None` if it is missing or is not a table. A script can add keys and partitions, so
+/// if it has an unreadable or misspelled part, `doubts` notes that these are unknown. They then cause no further
+/// errors.
 pub(crate) fn open<'a>(
     root: &Table<'a>,
     doubts: &mut UncertainSettings,
@@ -36,7 +38,7 @@ pub(crate) fn open<'a>(
     Some(script)
 }
 
-/// Returns the tables of a list, which may be absent.
+/// Returns the tables of the script's list `name`, or none if it is absent. `what` names one entry in error messages.
 fn tables<'a>(
     script: &Table<'a>,
     name: &str,
@@ -195,11 +197,9 @@ pub(crate) fn read_actions(
             }
             doubts.add_script();
         }
-        for (value, command) in action
-            .map(|action| read_action(action, setup))
-            .into_iter()
-            .chain(read_set(set, doubts, errors))
-        {
+        let from_do = action.map(|action| read_action(action, setup));
+        let from_set = read_set(set, doubts, errors);
+        for (value, command) in from_do.into_iter().chain(from_set) {
             match errors.take(command) {
                 Ok(command) => {
                     values.push(value);
@@ -214,7 +214,7 @@ pub(crate) fn read_actions(
         }
     }
 
-    // An action may be for a group that another one creates.
+    // The commands are checked once all are known, because one may be for a group that another one creates.
     let mut scripted = setup.clone();
     scripted.commands.extend(commands.iter().cloned());
     for ((_, command), value) in commands.iter().zip(&values) {
@@ -235,7 +235,8 @@ fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {
     (value, command)
 }
 
-/// Reads `set = { rate = 500 }`.
+/// Reads `set = { rate = 500 }`. Returns each of its fields, with the command that changes that setting or with its
+/// mistake. If `set` is not a table, `doubts` notes that the script's effects are unknown.
 fn read_set<'a>(
     set: Option<Value<'a>>,
     doubts: &mut UncertainSettings,

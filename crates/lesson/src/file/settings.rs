@@ -13,7 +13,8 @@ use partitura_engine::setup::{
 /// Settings, with their values as text.
 pub(crate) type Settings = Vec<(ScopedSetting, String)>;
 
-/// Applies and returns the settings that can be read. The others are added to `doubts`.
+/// Applies the readable settings to `setup`, and returns them. The others are reported, and added to `doubts` so that
+/// their unknown values cause no further errors.
 pub(crate) fn apply(
     values: &[Value],
     setup: &mut Setup,
@@ -38,7 +39,9 @@ pub(crate) fn apply(
         }
     }
     if let Err(ApplyError { index, reason }) = apply_all(&settings, setup) {
-        let name = settings[index].0.to_string();
+        // Report the error at the field of the setting that was refused.
+        let (refused, _) = &settings[index];
+        let name = refused.to_string();
         let value = values.iter().find(|value| value.name() == name);
         errors.add(
             value
@@ -134,8 +137,8 @@ pub(crate) fn report_problems(
     }
 }
 
-/// Turns a problem of the whole setup into an error, located at the first of the problem's settings that the file
-/// contains.
+/// Turns a problem of the whole setup into an error, located at the first of the problem's settings that is among the
+/// file's `values`, or else at `[settings]`. `problem.of` names the topic or group with the problem, if any.
 pub(crate) fn locate_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
     // A problem of one topic or group is first looked for under a qualified name, such as `payments/acks`.

@@ -42,8 +42,10 @@ impl Scenario {
 fn settings(setup: &Setup) -> Table {
     let mut table = Table::new();
     let mut written: Vec<(&Setting, String)> = Vec::new();
+    // `more.topics` and `more.groups` are written as `[[topic]]` and `[[group]]` tables instead.
     for setting in Setting::all().filter(|setting| !setting.name.starts_with("more.")) {
         let text = setting.read(setup);
+        // A preset such as `producer.client` sets other settings, too. To override it, even a default is written.
         let is_preset = written.iter().any(|(other, value)| other.also_sets(value, setting));
         // Always write the name of the first topic and group. Otherwise the first `[[topic]]` or `[[group]]` table
         // would be read as theirs.
@@ -73,17 +75,18 @@ fn own_settings(setup: &Setup, scope: Scope) -> ArrayOfTables {
 
 /// Adds a setting under its name, as a dotted key if possible.
 pub(crate) fn insert(table: &mut dyn TableLike, setting: &Setting, text: &str) {
+    // Numbers and booleans are written without quotes.
     let is_bare = matches!(
         setting.kind,
         SettingKind::Number { .. } | SettingKind::Millis { .. } | SettingKind::Switch
     );
     let item = value(if is_bare { bare(text) } else { text.into() });
     // In TOML, `a = 1` and `a.b = 2` cannot both exist, but `"a"` and `"a.b"` can.
-    let continues = |other: &Setting| {
+    let is_prefix = |other: &Setting| {
         let rest = setting.name.strip_prefix(other.name);
         rest.is_some_and(|rest| rest.starts_with('.'))
     };
-    if Setting::all().any(continues) {
+    if Setting::all().any(is_prefix) {
         table.insert(setting.name, item);
     } else {
         insert_dotted(table, setting.name, item);
@@ -110,6 +113,7 @@ fn script(setup: &Setup) -> Table {
     let mut bursts = Array::new();
     for (index, topic) in setup.topics.iter().enumerate() {
         let entry = |fields: [(&str, Value); 3]| {
+            // The first topic is the default, and needs no name.
             let topic = (index > 0).then(|| ("topic", Value::from(&topic.name)));
             InlineTable::from_iter(fields.into_iter().chain(topic))
         };

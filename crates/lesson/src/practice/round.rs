@@ -98,6 +98,7 @@ impl Round {
             self.known.push(id.clone());
         } else {
             self.missed.push(id.clone());
+            // A missed question is asked again after a few others.
             self.waiting.insert(OTHERS_BETWEEN.min(self.waiting.len()), id.clone());
         }
         Some(id)

@@ -157,8 +157,8 @@ fn longer_retries(settings: &Settings) -> Change {
 /// Adds idempotence to `change` if the producer could otherwise start to write duplicates, even in combination with a
 /// second remedy.
 fn without_new_duplicates(change: Change, settings: &Settings) -> Change {
-    // With `acks=0` and `retries=0`, duplicates appear only after both remedies. Idempotence needs both too, so each
-    // remedy makes all three changes.
+    // A producer with `acks=0` and `retries=0` is offered a remedy for each. Neither causes duplicates alone, but the
+    // two together do. Idempotence requires both changes, so each remedy sets `acks`, `retries` and idempotence.
     let remedied = change.applied_to(settings);
     let lacks_both = settings.value(Setting::ACKS) == Some("0") && settings.value(Setting::RETRIES) == Some("0");
     if lacks_both && settings.value(Setting::ENABLE_IDEMPOTENCE) == Some("false") {

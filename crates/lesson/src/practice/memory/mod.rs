@@ -71,6 +71,7 @@ impl PracticeMemory {
     #[must_use]
     pub fn from_json(text: &str, bank: &QuestionBank) -> Self {
         let stored: Value = serde_json::from_str(text).unwrap_or_default();
+        // `owed` has the number of right answers that each question still needs.
         let owed = stored["owed"].as_object().into_iter().flatten();
         let owed = owed.filter_map(|(id, times)| Some((bank.find(id)?.id.clone(), read(times)?)));
         let round = &stored["round"];
