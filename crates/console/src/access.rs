@@ -59,6 +59,7 @@ impl Call<'_> {
 
     /// Authenticates as the user of these properties, or logs the failure. `client` is the client's name in the log.
     pub(crate) fn authenticate(&mut self, properties: &Fields, client: &str) -> Result<(), JavaException> {
+        // Without security or a user name, the call runs as the operator, who is a super user.
         let Some(user) = self.user_in(properties) else {
             return Ok(());
         };
@@ -87,6 +88,7 @@ impl Call<'_> {
             return Ok(());
         }
 
+        // Authentication has failed. Log it as Kafka's client does, where node -1 is the first bootstrap server.
         if stored.is_none() {
             self.note(&format!(
                 "{user} has no password for {mechanism}. kafka-configs --alter --user {user} --add-config \
@@ -148,6 +150,7 @@ impl Call<'_> {
         if self.may(api, name) {
             return Ok(());
         }
+        // Kafka's errors do not name the missing ACL, so the console does.
         self.note_missing(api.permission(), name);
         let find_coordinator_failure = |id: &str, kind: &str| {
             format!(
@@ -155,9 +158,10 @@ impl Call<'_> {
                  authorization failure"
             )
         };
-        // A real broker prints the whole request there.
+        // In place of `Request(...)`, a real broker prints the whole request.
         let missing_permission = |operation: &str| format!("Request Request(...) needs {operation} permission.");
-        let default_exception = JavaException::from_error(api.permission().1.error());
+        let (_, resource_type) = api.permission();
+        let default_exception = JavaException::from_error(resource_type.error());
         let message = match api {
             A::CreateTopics => "Authorization failed.".to_owned(),
             A::DescribeGroups => find_coordinator_failure("groupId", "GROUP"),

@@ -161,6 +161,7 @@ impl Call<'_> {
     pub(crate) fn connect_to(&mut self, servers: &str, first_port: u32, client: &str, failure: &str) -> Outcome {
         let fail =
             |message: &str| JavaException::config(message).wrapped_in(&JavaException::kafka("").class, Some(failure));
+        // Resolve each server to a broker, paired with its address if that is a foreign one.
         let mut brokers = Vec::new();
         for server in servers.split(',').map(str::trim) {
             match resolve(server, first_port, self.location, self.world()) {
@@ -190,6 +191,7 @@ impl Call<'_> {
         // The log numbers the bootstrap servers -1, -2 and so on, because their node ids are not known yet.
         for ((broker, mapped_address), node) in brokers.into_iter().zip(1..) {
             let port = first_port + u32::from(broker.0) - 1;
+            // A broker answers only if it runs and has received the cluster's metadata.
             let has_metadata = self
                 .world()
                 .running_broker(broker)
@@ -310,6 +312,7 @@ impl Call<'_> {
     /// Carries out an action on the run. The inner `Result` has Kafka's error code, and the outer one a failure of the
     /// simulator.
     pub(crate) fn try_act(&mut self, command: &Command) -> Outcome<Result<(), ErrorCode>> {
+        // A command is "not done" if Kafka has refused it, or if it had no effect.
         let not_done_count = |world: &World| world.refused_requests() + world.actions_without_effect();
         let not_done_before = not_done_count(self.world());
         self.run.act(command.clone()).map_err(Stop::Unsupported)?;
@@ -326,7 +329,8 @@ impl Call<'_> {
         match last.error {
             // `PolicyViolation` usually stands for a limit of the simulator, so it is reported as unsupported.
             Some(error) if error != ErrorCode::PolicyViolation => Ok(Err(error)),
-            // Kafka stores such a quota, for clients that come later.
+            // A quota for a `client.id` that no client has is not an error: Kafka stores it for clients that come
+            // later.
             None if last.why == World::NO_CLIENT_WITH_ID => {
                 self.note("No client that this quota limits has this client.id now.");
                 Ok(Ok(()))

@@ -44,6 +44,7 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
         // Java rolls days beyond the end of a month over into the next month.
         let first_of_month =
             Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
+        // After its sign, the zone has hours and optionally minutes.
         let minutes = match numbers(zone.get(1..).unwrap_or_default()).as_deref() {
             _ if matches!(zone, "" | "Z") => 0,
             Some([hours]) => hours * 60,
@@ -52,8 +53,10 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
         };
         let zone_offset_minutes = if zone.starts_with('-') { -minutes } else { minutes };
         let days = i64::from(first_of_month.to_julian_day()) - EPOCH_DAY + day - 1;
-        Some(days * DAY_MS + ((hour * 60 + minute - zone_offset_minutes) * 60 + second) * 1_000 + ms)
+        let utc_minutes = hour * 60 + minute - zone_offset_minutes;
+        Some(days * DAY_MS + (utc_minutes * 60 + second) * 1_000 + ms)
     };
+    // Kafka appends `Z` to a text without a zone before it parses it, so its message has that `Z`.
     parsed().ok_or_else(|| format!("Unparseable date: \"{text}{}\"", if zone.is_empty() { "Z" } else { "" }))
 }
 
@@ -65,6 +68,7 @@ fn numbers(text: &str) -> Option<Vec<i64>> {
 /// Reads `PnDTnHnMn.nS` (`Duration.parse`), and returns ms.
 pub(crate) fn parse_duration(text: &str) -> Option<i64> {
     let text = text.to_ascii_uppercase();
+    // The days come before the `T`, and the other units after it. Each unit is optional, but their order is fixed.
     let (days, time) = text.strip_prefix('P')?.split_once('T').unwrap_or((&text[1..], ""));
     let mut ms = 0i64;
     let mut has_part = false;
@@ -76,7 +80,7 @@ pub(crate) fn parse_duration(text: &str) -> Option<i64> {
             let Some((number, after)) = rest.split_once(letter) else {
                 continue;
             };
-            // Only the seconds can have a fraction. Its first three digits are the milliseconds.
+            // Only the seconds can have a fraction. Padded or cut to three digits, it is the milliseconds.
             let (whole, fraction) = if letter == 'S' {
                 number.split_once('.').unwrap_or((number, ""))
             } else {

@@ -24,10 +24,12 @@ pub(crate) fn complete(line: &str, world: &World, files: &StringMap) -> Completi
     let command = line.rsplit(['|', ';', '&']).next().unwrap_or_default();
     let prefix = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
     let before = &line[..line.len() - prefix.len()];
+    // If the last word is a path, this is its folder.
     let path = before.rsplit([' ', ',']).next().unwrap_or_default();
     let finished_words = &command[..command.rfind(' ').unwrap_or(0)];
     let words: Vec<String> = finished_words.split_whitespace().map(str::to_owned).collect();
-    // The tool may come after `docker exec`.
+    // Skip a wrapper such as `docker exec NAME`. If no tool follows it yet, all words are skipped, so that the names of
+    // the commands are offered.
     let tool = words.iter().position(|word| tools::find(command_name(word)).is_some());
     let is_in_container = words.len() > 2 && words.iter().any(|word| word == "exec");
     let start = tool.unwrap_or(if is_in_container { words.len() } else { 0 });
@@ -66,6 +68,7 @@ fn users(world: &World) -> impl Iterator<Item = String> {
 
 /// Returns the words that can follow `words`, the finished words of a command. `path` is the folder typed so far.
 fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) -> Vec<String> {
+    // The first word is the name of a command.
     let Some((name, last)) = words.first().zip(words.last()) else {
         return TOOLS
             .iter()
@@ -79,6 +82,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
     } else {
         tools::find(command_name(name))
     };
+    // After a redirection or a command other than Kafka's tools, offer files. Only `act` takes actions.
     let Some(tool) = tool else {
         let actions = || list("crash: start: stop: pause: resume: rate: consumers: heal");
         return if name == "act" {
@@ -135,6 +139,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &StringMap) ->
         (_, choices) if choices.contains('|') => list(choices),
         // The option needs a value that cannot be guessed. One in brackets is optional, so another option may follow.
         (_, value) if !value.is_empty() && !value.starts_with('[') => Vec::new(),
+        // Otherwise offer the tool's subcommands or options.
         _ => match tool.syntax.filter(|syntax| !syntax.commands.is_empty()) {
             Some(syntax) => syntax.words(words),
             None if tool.name == "kcat" => list("-b -t -L -P -C -Q -e -o -p -c -f -K -J"),

@@ -85,12 +85,13 @@ impl Location {
             let names = log.segments().iter().flat_map(|segment| files(segment.base));
             return Some(names.chain([EPOCHS_FILE.to_owned()]).collect());
         }
-        // Looking up a container's name may settle how container names map to brokers, so it comes before the early
-        // return.
+        // This lookup has a side effect: the first use of a container's name decides how such names are numbered. So it
+        // comes before the early return.
         let broker = self.broker(&folder, world);
         if !DATA.is_match(&folder) {
             return None;
         }
+        // A log directory has a folder for each replica of its broker. If no broker is named, list all partitions.
         let is_there =
             |id: &PartitionId| broker.is_none_or(|one| world.metadata().partitions[id].replicas.contains(&one));
         let partitions = world.metadata().partitions.keys().copied().filter(is_there);

@@ -40,6 +40,7 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
         _ => return Resolved::Invalid,
     };
 
+    // `nth` gives the broker at an index from 0, if the cluster has that many.
     let nth = |index: Option<u32>| nth_broker(index?, world);
     let is_local = matches!(host, "localhost" | "127.0.0.1" | "[::1]" | "");
     let of_container = if is_local && let Some(name) = &location.container {
@@ -47,15 +48,18 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
     } else {
         None
     };
-    // `own` is the simulated broker that listens on this port, and `other` is the one of the container.
-    match (nth(port.checked_sub(first_port)), of_container) {
-        (Some(own), Some(other)) if port == first_port && own != other => return Resolved::Mapped(other),
-        (Some(own), _) if is_local => return Resolved::Own(own),
+    let listener = nth(port.checked_sub(first_port));
+    match (listener, of_container) {
+        // Inside a container, `localhost` with the first port means the broker of that container.
+        (Some(listener), Some(inside)) if port == first_port && listener != inside => return Resolved::Mapped(inside),
+        (Some(listener), _) if is_local => return Resolved::Own(listener),
         _ if is_made_to_fail(host) => return Resolved::Unknown(host),
         _ => {}
     }
 
-    // 9093, 19093 and 29093 are the second broker in many compose files. 9092 is in all of them.
+    // Any other address is foreign, such as one from a tutorial. Guess its broker from the host name, the container or
+    // the port, or else take the first that runs. Ports 9093, 19093 and 29093 are the second broker in many compose
+    // files, but 9092 can be any.
     let port_index = (port % 10_000).checked_sub(BROKER_PORT).filter(|index| *index > 0);
     let by_port = if first_port == BROKER_PORT {
         nth(port_index)

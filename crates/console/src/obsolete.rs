@@ -84,6 +84,7 @@ const REPLACED: [(&str, &str); 26] = [
 /// something obsolete or a missing file.
 pub(crate) fn replacement(words: &[String], errors: &str) -> Option<&'static str> {
     let has = |word: &str| words.iter().any(|given| given.contains(word));
+    // This is the error of `kafka-topics --alter --config`.
     if errors.contains("the kafka-configs tool can be used") {
         return Some("Use kafka-configs --alter --topic NAME --add-config NAME=VALUE.");
     }
@@ -91,7 +92,8 @@ pub(crate) fn replacement(words: &[String], errors: &str) -> Option<&'static str
     if errors.contains("NoSuchFileException") && !words[0].ends_with("dump-log") {
         return Some(NO_FILE);
     }
-    // An obsolete word must also be the reason for the error. Two old options have errors of their own.
+    // `REPLACED` pairs each obsolete word with its hint. The hint applies only if that word has caused the error. Two
+    // old options have error messages of their own.
     let is_reason = |word: &str| match word {
         "--path-to-json-file" => errors.contains("option(s): election-type"),
         "--delete-config" => errors.contains("delete-config option"),

@@ -32,8 +32,9 @@ pub(crate) fn specs(table: &'static str) -> impl Iterator<Item = OptionSpec> {
 pub(crate) struct Options(pub(crate) Vec<(&'static str, Option<String>)>);
 
 impl Options {
-    /// Parses the arguments after the tool's name, and ignores those that are not options. With `abbreviations`, a
-    /// unique prefix of an option's name is accepted.
+    /// Parses the arguments after the tool's name, like the JOpt Simple library that Kafka's tools use. `table`
+    /// declares the tool's options. Ignores other arguments, and everything after `--`. With `abbreviations`, a unique
+    /// prefix of an option's name is accepted.
     pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, JavaException> {
         let mut given = Vec::new();
         let mut words = words.iter().peekable();

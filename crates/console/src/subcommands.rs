@@ -50,6 +50,7 @@ impl Syntax {
         let mut words = call.words.iter().skip(1);
         while let Some(word) = words.next() {
             let fail = |message: &str| Err(self.error(call, command, message));
+            // A word that is not an option must be the subcommand, of which there is only one.
             let Some(option) = word.strip_prefix("--") else {
                 match self.commands.iter().find(|(name, _)| name == word) {
                     Some(found) if command.is_none() => command = Some(*found),
@@ -87,7 +88,7 @@ impl Syntax {
             if takes_value && value.is_none() {
                 return fail(&format!("argument --{name}: expected one argument"));
             }
-            // Only `--feature` can be repeated.
+            // The last value of an option wins, except that `--feature` can be repeated.
             given.0.retain(|(earlier, _)| *earlier != name || name == "feature");
             given.0.push((name, value));
         }
@@ -95,6 +96,7 @@ impl Syntax {
         let Some((name, usage)) = command else {
             return Err(self.error(call, None, "too few arguments"));
         };
+        // Check the required options of the subcommand, and then those of the tool.
         for (subcommand, usage) in [(command, usage), (None, self.usage)] {
             if let Some((missing, ..)) = options(usage).find(|(name, _, is_required)| *is_required && !given.has(name))
             {
@@ -108,6 +110,8 @@ impl Syntax {
     /// Prints the usage of the tool or of a subcommand, and a message.
     /// `command` has the name and the usage string of the subcommand, if there is one.
     pub(crate) fn error(&self, call: &Call, command: Option<(&str, &str)>, message: &str) -> Stop {
+        // A usage string has parts separated by `|`, and a line wraps only between parts. `before` has the tool's
+        // options that precede a subcommand.
         let parts = match command {
             Some((name, usage)) => format!("{}|{name} [-h]|{usage}", self.before),
             None => format!("[-h]|{}", self.usage),
@@ -116,6 +120,7 @@ impl Syntax {
         for part in parts.split('|').filter(|part| !part.is_empty()) {
             if line.len() + 1 + part.len() > WIDTH {
                 call.err(&line);
+                // The space before the next part completes the indentation.
                 line = " ".repeat(INDENT - 1);
             }
             // `¦` stands for a `|` that is printed, because `|` separates the parts.

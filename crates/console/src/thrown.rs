@@ -91,6 +91,7 @@ impl JavaException {
     /// (`Errors`).
     pub(crate) fn from_error(error: ErrorCode) -> Self {
         use ErrorCode as E;
+        // An arm returns at once if the name of the class cannot be derived from the code.
         let message = match error {
             E::UnknownTopicOrPartition => "This server does not host this topic-partition.",
             E::NonEmptyGroup => return Self::api("GroupNotEmpty", "The group is not empty."),

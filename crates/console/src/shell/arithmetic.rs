@@ -5,6 +5,7 @@ use super::{MAX_NUMBERS, StringMap};
 /// Evaluates an expression of integers, variables and `+ - * / %`. Returns `None` for any other syntax, an overflow or
 /// a division by zero.
 pub(super) fn evaluate(text: &str, variables: &StringMap) -> Option<i64> {
+    // As in bash, an empty expression is 0.
     if text.trim().is_empty() {
         return Some(0);
     }

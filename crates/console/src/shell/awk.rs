@@ -35,7 +35,8 @@ struct Row<'t> {
 }
 
 impl Row<'_> {
-    /// Evaluates one term: a column, a variable or a literal. A comma in `print` becomes a space.
+    /// Evaluates one term of awk: a column such as `$1`, the column count `NF`, the line number `NR`, the program's one
+    /// variable, or a literal. A comma in `print` becomes a space.
     fn value(&self, term: &str) -> Outcome<String> {
         let column = |index: usize| self.columns.get(index).copied().unwrap_or_default().to_owned();
         Ok(match term {
@@ -72,8 +73,8 @@ impl Row<'_> {
     }
 }
 
-/// Runs `awk [-F separator] program [files]`. The program has the form `when { print … } END { print end }`, or has
-/// `name += added` as its action. Each part is optional.
+/// Runs `awk [-F separator] program [files]`. The program has a condition, an action that prints or sums, and a final
+/// `print`, as in `NR > 1 { sum += $3 } END { print sum }`. Each part is optional.
 pub(super) fn awk(call: &mut Call) -> Outcome {
     let (separator, rest) = match &call.words[1..] {
         [option, separator, rest @ ..] if option == "-F" => (separator.as_str(), rest),
@@ -89,6 +90,7 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
 
     let (program, files) = rest.split_first().ok_or_else(refusal)?;
     let program = PROGRAM.captures(program).ok_or_else(refusal)?;
+    // `PROGRAM` captures the condition as `when`, the printed terms as `print` and `end`, and a sum as `name += added`.
     let part = |name: &str| program.name(name).map(|found| found.as_str());
     // Each condition has its text, and a regex if it is `/pattern/` or `!/pattern/`.
     let mut conditions = Vec::new();

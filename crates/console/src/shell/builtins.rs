@@ -32,6 +32,7 @@ docker stop kafka2 stops broker 2. The brokers' files are in /var/lib/kafka/data
 Pipes, variables, $(…), loops, if, [ … ], > FILE, < FILE and <<EOF work. So do echo, printf, seq, cat, ls, watch,
 xargs, and the simple uses of grep, awk, sed, cut, head, tail, sort, uniq and wc. Files stay in this terminal.";
 
+/// Returns the function that runs the shell command `name`, or `None` if it is not built in.
 pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
     Some(match name {
         "act" => act,
@@ -58,6 +59,7 @@ pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
         "cut" => filters::cut,
         "tr" => filters::tr,
         "sed" => filters::sed,
+        // These only pass their input on, because layout and paging are not simulated.
         "cat" | "less" | "more" | "column" | "jq" => filters::unchanged,
         "help" | "link" | "kafka-run-class" => print,
         _ => return None,
@@ -90,6 +92,7 @@ fn print(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `date [+FORMAT]`, which prints the simulated time.
 fn date(call: &mut Call) -> Outcome {
     let now = call.world().now();
     let date = clock::date(now);
@@ -119,11 +122,10 @@ fn date(call: &mut Call) -> Outcome {
     let text = format
         .unwrap_or("%FT%T.%3N")
         .replace("%s", &(millis / 1_000).to_string());
-    call.out(
-        &specifiers
-            .into_iter()
-            .fold(text, |text, (mark, index)| text.replace(mark, &date[index])),
-    );
+    let text = specifiers
+        .into_iter()
+        .fold(text, |text, (specifier, range)| text.replace(specifier, &date[range]));
+    call.out(&text);
     Ok(())
 }
 
@@ -184,11 +186,13 @@ fn echo(call: &mut Call) -> Outcome {
 fn formatted(format: &str, values: &[String]) -> String {
     let format = format.replace("%d", "%s");
     let parts: Vec<&str> = format.split("%s").collect();
+    let placeholders = parts.len() - 1;
+    // Follows each literal part with a value. The last part and any placeholder without a value get an empty one.
     let fill = |values: &[String]| {
         let values = values
             .iter()
             .map(String::as_str)
-            .take(parts.len() - 1)
+            .take(placeholders)
             .chain(std::iter::repeat(""));
         parts
             .iter()
@@ -196,18 +200,19 @@ fn formatted(format: &str, values: &[String]) -> String {
             .flat_map(|(part, value)| [*part, value])
             .collect::<String>()
     };
-    let placeholders = parts.len() - 1;
+    // A format without placeholders is printed once.
     let values_per_round = if placeholders == 0 { values.len() } else { placeholders };
     values.chunks(values_per_round).map(fill).collect()
 }
 
+/// Runs `act ACTION`, which applies an action of the simulator to the run, such as `crash:b2`.
 fn act(call: &mut Call) -> Outcome {
     let text = call.words[1..].join(" ");
     let command = parse_action_for(&text, &call.world().setup().broker_ids, call.world().setup().brokers);
     let command =
         command.map_err(|message| Stop::Unsupported(format!("act {text}: {message}. An example is act crash:b2.")))?;
     let done = call.try_act(&command)?;
-    // A broker that was just killed cannot confirm anything.
+    // With this flag set, the command would wait for a broker to confirm the change. One that was just killed cannot.
     call.has_acted = false;
     if text.starts_with("crash:b") && done.is_ok() {
         call.note(

@@ -4,7 +4,8 @@ use super::find_file;
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop};
 
-/// Ends with status 0 if the test holds, with 1 if it does not, and with 2 if it is not understood.
+/// Runs `[ … ]` or `[[ … ]]`. Always returns `Stop::Exit`: with status 0 if the test holds, 1 if it does not, and 2 if
+/// it is not understood.
 pub(super) fn test(call: &mut Call) -> Outcome {
     let words: Vec<&str> = call.words.iter().map(String::as_str).collect();
     let result = match &words[..] {

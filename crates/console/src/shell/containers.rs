@@ -29,6 +29,7 @@ fn skip_options<'w>(mut words: &'w [String], with_value: &str) -> &'w [String] {
         && option.starts_with('-')
     {
         let takes_value = match option.strip_prefix("--") {
+            // A long option takes the next word, unless it has a value after `=` or is a known flag.
             Some(name) => !name.is_empty() && !name.contains('=') && !is_among(name, SWITCHES),
             // In a cluster such as `-itu`, the value is the next word only if its letter comes last.
             None => option.find(|letter| with_value.contains(letter)) == Some(option.len() - 1),
@@ -53,35 +54,30 @@ pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, worl
     let (verb, rest) = words.split_first().map_or(("", words), |(verb, rest)| (verb, rest));
     let has = |word: &str| rest.iter().any(|given| given == word);
     let is_of_pods = |kind: &String| is_among(kind.split('/').next().unwrap_or_default(), "pod pods po");
-    // The flag of `control_brokers` and `list` says whether the containers are pods. A note ends with its exit status.
+    // Whether the names are those of Kubernetes pods. Only `delete` and `get` deal with pods.
+    let are_pods = matches!(verb, "delete" | "get");
+    // A `Launch::Note` is a hint for the user and an exit status.
     match verb {
         "exec" | "run" | "rsh" | "debug" => inside(tool, verb, rest),
         "stop" | "kill" | "start" | "restart" | "pause" | "unpause" | "rm" => {
-            control_brokers(verb, rest, false, names, world)
+            control_brokers(verb, rest, are_pods, names, world)
         }
         // Kubernetes replaces a deleted pod, so its broker starts again.
-        "delete" if rest.iter().any(is_of_pods) => control_brokers(
-            if has("--force") { "kill-pod" } else { "restart" },
-            rest,
-            true,
-            names,
-            world,
-        ),
-        "ps" | "ls" => list(names, world, false),
-        "get" if rest.iter().any(is_of_pods) => list(names, world, true),
+        "delete" if rest.iter().any(is_of_pods) => {
+            let action = if has("--force") { "kill-pod" } else { "restart" };
+            control_brokers(action, rest, are_pods, names, world)
+        }
+        "ps" | "ls" => list(names, world, are_pods),
+        "get" if rest.iter().any(is_of_pods) => list(names, world, are_pods),
+        // `up` starts the named brokers, or else all that are stopped.
         "up" if !stopped(names, world).is_empty() => {
             let named = skip_options(rest, "t");
-            control_brokers(
-                "start",
-                &if named.is_empty() {
-                    stopped(names, world)
-                } else {
-                    named.to_vec()
-                },
-                false,
-                names,
-                world,
-            )
+            let containers = if named.is_empty() {
+                stopped(names, world)
+            } else {
+                named.to_vec()
+            };
+            control_brokers("start", &containers, are_pods, names, world)
         }
         "up" | "pull" | "build" | "network" | "volume" | "wait" | "create" | "port-forward" | "config" | "version" => {
             Launch::Note(RUNS_ALREADY.to_owned(), 0)
@@ -105,13 +101,14 @@ pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, worl
     }
 }
 
-/// Finds the container and the command to run in it, for `exec` and `run`.
+/// Finds the container and the command to run in it, for `docker exec`, `kubectl run` and the like. `rest` has the
+/// words after `verb`.
 fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
     // The letters are the short options that take a value.
     let Some((name, after)) = skip_options(rest, "euwvphlmcnf").split_first() else {
         return Launch::Note(format!("Write {tool} {verb} NAME COMMAND."), 1);
     };
-    // Pod names are numbered from 0, like their addresses in the cluster.
+    // `run` starts a new container, which is no broker's. The suffix `.svc` marks a pod, whose number counts from 0.
     let container = match (verb, is_kubernetes(tool)) {
         ("run", _) => String::new(),
         (_, true) => format!("{}.svc", command_name(name)),
@@ -131,6 +128,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         .next()
         .unwrap_or_default()
         .trim_start_matches("cp-");
+    // The command is the entrypoint, else what follows the `--` of `kubectl`, else begins at the first known command.
     let mut before_options = after.iter().take_while(|word| !word.starts_with('-'));
     let words = if let Some(entrypoint) = entrypoint.filter(|entrypoint| !entrypoint.is_empty()) {
         [&[entrypoint.to_owned()], after].concat()
@@ -143,16 +141,19 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
             .filter(|word| *word != name && command_name(word).starts_with("kafka-") && is_command(word));
         tool.into_iter().chain(&rest[dashes + 1..]).cloned().collect()
     } else if let Some(first) = before_options.position(|word| is_command(word)) {
-        // `$(docker ps -q)` may have given several names.
+        // Skip any further container names, such as those from `$(docker ps -q)`.
         after[first..].to_vec()
     } else if is_command(image) && image != "kafka" {
         // Either the image runs its own tool, or the container's name came from an empty variable.
         [&[image.to_owned()], after].concat()
     } else {
+        // The options `-n` and `-c` of `kubectl` can follow the name.
         skip_options(after, "nc").to_vec()
     };
 
     match words.first() {
+        // Without a command, `oc rsh` opens a shell. Anything else only starts a container, as does `run` with `sleep`
+        // or `tail`.
         None if verb == "rsh" => Launch::Inside(container, vec!["sh".to_owned()]),
         None => Launch::Note(RUNS_ALREADY.to_owned(), 0),
         Some(first) if verb == "run" && is_among(first, "sleep tail") => Launch::Note(RUNS_ALREADY.to_owned(), 0),
@@ -202,6 +203,7 @@ fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
 
 /// Translates a container command such as `stop`, `kill` or `restart` into actions on the named brokers.
 fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
+    // `lines` are the console commands to run. `shown_lines` are the same without the wait for a stop, for the note.
     let mut lines = Vec::new();
     let mut shown_lines = Vec::new();
     let mut mappings = Vec::new();
@@ -209,6 +211,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
     // The options `-t`, `-s`, `-n` and `-l` take a value, which is not a name.
     while let [name, after @ ..] = skip_options(rest, "tsnl") {
         rest = after;
+        // Skip a name that does not look like a broker's, or that belongs to another service, such as `kafka-ui`.
         let other_services = ["zoo", "-ui", "connect", "registry", "client", "operator", "rest"];
         let is_broker = ["kafka", "broker", "cluster", "node", "controller"]
             .iter()
@@ -241,7 +244,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
             "kill-pod" => format!("act crash:b{id}; sleep 10; act start:b{id}"),
             _ => format!("act {verb}:b{id}"),
         };
-        // The real command returns when the process has ended.
+        // The real command waits until the process has ended, and kills it after the grace period.
         let stop = format!("act stop:b{id}");
         lines.push(line.replace(&stop, &format!("{stop}; await-exit {id} {grace} || act crash:b{id}")));
         shown_lines.push(line);

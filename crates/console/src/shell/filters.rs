@@ -58,6 +58,7 @@ impl<'w> Flags<'w> {
             } else if known.contains("n:") && letters.parse::<u32>().is_ok() {
                 given.push(('n', std::mem::take(&mut letters)));
             }
+            // One word can combine several options, as in `-iv`.
             while let Some(letter) = letters.chars().next() {
                 letters = &letters[letter.len_utf8()..];
                 if !known.contains(letter) || letter == ':' {
@@ -132,8 +133,10 @@ fn extended(basic: &str) -> String {
     pattern
 }
 
+/// Runs `grep` or `egrep`. The option letters mean what they do in GNU grep. Exits with 1 if no line matches.
 pub(super) fn grep(call: &mut Call) -> Outcome {
     let mut flags = Flags::parse(call.words, "ivcwoqEPFe:A:B:C:m:")?;
+    // Combine all patterns into one regex. Without `-e`, the first argument is the pattern.
     let mut patterns: Vec<&str> = flags.values('e').collect();
     if patterns.is_empty() {
         patterns.push(flags.take_first());
@@ -153,9 +156,11 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
     let regex = regex(&format!("{case}{edge}(?:{}){edge}", joined(patterns, "|")))?;
     let text = text(call, &flags.rest)?;
     let lines: Vec<&str> = text.lines().collect();
+    // `-v` inverts the match, and `-m` limits the number of lines.
     let found = (0..lines.len()).filter(|index| regex.is_match(lines[*index]) != flags.has('v'));
     let found: Vec<usize> = found.take(flags.number('m')?.unwrap_or(usize::MAX)).collect();
 
+    // `-B`, `-A` and `-C` add lines of context before, after and around a match. `--` marks a gap between them.
     let context = flags.number::<usize>('C')?;
     let before = flags.number('B')?.or(context);
     let after = flags.number('A')?.or(context);
@@ -209,6 +214,7 @@ pub(super) fn wc(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `sort` with `-n` (numeric), `-r` (reverse), `-u` (unique), `-k` (key columns) and `-t` (separator).
 pub(super) fn sort(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "unrk:t:")?;
     let text = text(call, &flags.rest)?;
@@ -225,7 +231,8 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
         .flatten()
         .map_or(usize::MAX, |last| last.saturating_sub(skipped_columns));
 
-    // The key is a number with `-n`, and text otherwise. The other half of the pair stays constant.
+    // The sort key is a pair of a number and a text, so that both kinds have one type. Only the number is used with
+    // `-n`, and only the text without it.
     let key = |line: &str| {
         let key = match flags.value('t') {
             _ if !flags.has('k') => line.to_owned(),
@@ -246,7 +253,9 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
 
     let mut lines: Vec<_> = text.lines().map(|line| (key(line), line)).collect();
     tiny_sort::stable::sort(&mut lines);
-    lines.dedup_by(|a, b| has('u') && a.0 == b.0);
+    if has('u') {
+        lines.dedup_by(|(key, _), (previous_key, _)| key == previous_key);
+    }
     if has('r') {
         lines.reverse();
     }
@@ -254,6 +263,7 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `uniq`, which merges equal adjacent lines. `-c` counts them, and `-d` prints only repeated ones.
 pub(super) fn uniq(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "cd")?;
     let text = text(call, &flags.rest)?;
@@ -272,6 +282,7 @@ pub(super) fn uniq(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `cut -f FIELDS [-d DELIMITER]`. `FIELDS` lists numbers from 1 and ranges, which may be open: `1,3-4,6-`.
 pub(super) fn cut(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "d:f:")?;
     let range = |part: &str| {
@@ -300,14 +311,16 @@ pub(super) fn cut(call: &mut Call) -> Outcome {
 /// Runs `tr FROM [TO]`: replaces characters, deletes them with `-d`, and squeezes repeats with `-s`.
 pub(super) fn tr(call: &mut Call) -> Outcome {
     let mut flags = Flags::parse(call.words, "ds")?;
-    let [from, to] = [(); 2].map(|()| {
+    let mut next_set = || {
         let set = flags
             .take_first()
             .replace("\\n", "\n")
             .replace("\\t", "\t")
             .replace("\\r", "\r");
         set.chars().collect::<Vec<_>>()
-    });
+    };
+    let from = next_set();
+    let to = next_set();
     // A range such as `a-z` or a class such as `[:upper:]` has at least three characters.
     if from.len() > 2 && from.iter().any(|next| matches!(next, '-' | '[')) {
         return Err(Stop::Unsupported(
@@ -316,6 +329,7 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
     }
     let replaced = |next: char| match from.iter().position(|one| *one == next) {
         Some(_) if flags.has('d') => None,
+        // If `to` is too short, its last character repeats. If it is empty, nothing is replaced.
         Some(index) => Some(*to.get(index).or(to.last()).unwrap_or(&next)),
         None => Some(next),
     };
@@ -328,6 +342,7 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `sed` with a single substitution, `s/OLD/NEW/` or `s/OLD/NEW/g`. `-E` and `-r` select extended regexes.
 pub(super) fn sed(call: &mut Call) -> Outcome {
     let refusal =
         || Stop::Unsupported("This sed knows only s/OLD/NEW/ and s/OLD/NEW/g, on a pipe or a file.".to_owned());

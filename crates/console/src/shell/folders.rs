@@ -7,6 +7,8 @@ use crate::hash_order::sorted;
 use crate::thrown::{Outcome, Stop};
 use crate::tools::TOOLS;
 
+/// Runs `ls` on the first path, and ignores all options. It can list a broker's data, the `bin` and `config` folders of
+/// a Kafka installation, and the user's own files.
 pub(super) fn ls(call: &mut Call) -> Outcome {
     let path = call.words[1..].iter().find(|word| !word.starts_with('-'));
     let path = path.map_or(".", |path| path.trim_end_matches('*'));
@@ -21,6 +23,7 @@ pub(super) fn ls(call: &mut Call) -> Outcome {
         }
         None if path == "." => call.files.keys().cloned().collect(),
         None if find_file(call.files, path).is_some() => vec![path.to_owned()],
+        // The path is a prefix, as in `ls orders*`.
         None => {
             let names: Vec<String> = call
                 .files

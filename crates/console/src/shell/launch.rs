@@ -64,10 +64,11 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
     let mut words = if is_among(&name, "echo printf [ [[ test") {
         words
     } else {
-        // `command` and `time` are commands, but after a dash they mean the options `--command` and `--time`.
+        // After a dash, these three words are options such as `--time`, and never commands.
         mend_dashes(words, |next| is_command(next) && !is_among(next, "command time group"))
     };
     let rest = &words[1..];
+    // The words from the first known command on.
     let from_command = || {
         rest.iter()
             .position(|word| is_command(word))
@@ -109,7 +110,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
                 Launch::Program(Program::once(&rest[first..].join(" ")), None)
             })
         }
-        // `is_command` does not know `test`, because many topics, users and pods have this name.
+        // `test …` means `[ … ]`. It is not among the known commands, because many topics and pods have this name.
         "test" => Launch::Command([&["[".to_owned()], rest, &["]".to_owned()]].concat()),
         "timeout" => timeout(rest),
         "watch" => watch(rest),
@@ -117,6 +118,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
         "kafka-run-class" if let Some(tool) = rest.first().and_then(|class| tools::with_class(class)) => {
             Launch::Command([&[tool.to_owned()], &rest[1..]].concat())
         }
+        // A path such as `./setup.sh` runs one of the user's files as a script.
         _ if !is_command(&name)
             && words[0].contains('/')
             && let Some(text) = find_file(&session.files, &words[0]) =>
@@ -147,9 +149,11 @@ fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
         .take_while(|word| word.starts_with('-') || is_command_option(word));
     let (options, rest) = rest.split_at(options.count());
     match (rest.first(), input) {
-        // Without quotes a real shell would run only the first word. That is never meant.
+        // `bash -c COMMAND ARGUMENTS` without quotes: run it all. A real shell would drop the arguments, but that is
+        // never meant.
         (Some(first), _) if is_command(first) && !first.contains(char::is_whitespace) => again(rest),
         (Some(text), _) if options.iter().any(is_command_option) => Launch::Program(Program::once(text), None),
+        // The word names a script. A shell exits with 127 if it cannot find one.
         (Some(name), _) => match find_file(&session.files, name) {
             Some(text) => Launch::Program(Program::once(text), None),
             None => Launch::Note(format!("This terminal has no file {name}. Paste its commands."), 127),
@@ -162,11 +166,9 @@ fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
 /// Handles `timeout [OPTIONS] SECONDS COMMAND`. The options are ignored.
 fn timeout(rest: &[String]) -> Launch {
     let seconds = |word: &String| parse_seconds(word.trim_end_matches('s')).ok();
-    match rest
-        .iter()
-        .enumerate()
-        .find_map(|(at, word)| Some((at, seconds(word)?)))
-    {
+    // The first word that is a duration ends the options, and the command follows it.
+    let mut words = rest.iter().enumerate();
+    match words.find_map(|(at, word)| Some((at, seconds(word)?))) {
         Some((at, time_us)) => {
             let mut program = Program::once(&quoted(&rest[at + 1..]));
             program.timeout_us = Some(time_us);
@@ -179,11 +181,13 @@ fn timeout(rest: &[String]) -> Launch {
 
 /// Turns `watch [-n SECONDS] COMMAND` into an endless loop of the command and a `sleep`. Other options are ignored.
 fn watch(mut rest: &[String]) -> Launch {
+    // The default interval of the real `watch`.
     let mut seconds = "2";
     while let [option, after @ ..] = rest
         && option.starts_with('-')
     {
         rest = after;
+        // The value is the next word, or attached as in `-n5` and `--interval=5`.
         match (option.strip_prefix("--interval").or(option.strip_prefix("-n")), after) {
             (Some(""), [value, after @ ..]) => {
                 seconds = value;
@@ -222,11 +226,13 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
             rest = after;
         }
         match (letter, value.parse()) {
+            // `-I` runs one command for each line, with the line in place of a placeholder.
             ("I" | "i", _) => {
                 placeholder = Some(if value.is_empty() { "{}" } else { value });
                 per_command = 1;
                 by_lines = true;
             }
+            // `-n` limits the words of one command, and `-L` its lines.
             ("n" | "L", Ok(count @ 1..)) => {
                 per_command = count;
                 by_lines |= letter == "L";

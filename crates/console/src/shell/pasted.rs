@@ -63,6 +63,7 @@ pub(super) fn mend_dashes(words: Vec<String>, is_command: fn(&str) -> bool) -> V
         }
         let name = name.trim_start_matches(DASHES).replace(DASHES, "-");
         mended.push(match name.len() {
+            // The dash stands alone, so the next word is the name of its option.
             0 => format!("--{}", words.next_if(|next| !is_command(next)).unwrap_or_default()),
             1 => format!("-{name}{value}"),
             // These are two short options, as in `docker exec -it`.

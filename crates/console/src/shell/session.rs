@@ -111,7 +111,9 @@ impl Session {
                 let folder = self.location(None).absolute(names.next().map_or(HOME, String::as_str));
                 self.set_variable("PWD", &folder);
             }
+            // `exit` only leaves the shell of a container.
             "exit" => self.container = None,
+            // `set NAME=VALUE` is how cmd.exe assigns a variable.
             "alias" | "set" => {
                 let texts = if words[0] == "set" {
                     &mut self.variables

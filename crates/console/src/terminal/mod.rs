@@ -136,6 +136,7 @@ impl Terminal {
 
     /// Runs queued lines and commands as far as they can get at the current simulated time.
     pub fn poll(&mut self, run: &mut dyn Run) {
+        // The budget makes the poll return even if a script loops for ever.
         let mut budget = PIPELINES_PER_POLL;
         loop {
             let prompt = self.prompt();
@@ -204,6 +205,7 @@ impl Terminal {
                 Err(_) => break,
             }
         }
+        // A pasted Kafka command may still have the `#` of a root prompt, which makes it a comment.
         if text.starts_with("# ") && text.contains("kafka-") && text.contains(" --") {
             let line = "A line that begins with # is a comment. If the # is a prompt, leave it out.";
             self.screen.line(Stream::Note, line);

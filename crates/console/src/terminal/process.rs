@@ -57,9 +57,11 @@ impl Process {
             words,
             location,
             input,
+            // The first poll starts the command.
             state: State::Due(0),
             started_us: None,
             has_said_why: false,
+            // A tool replaces this when it connects.
             broker: BrokerId(1),
             user: None,
             held: Screen::default(),
@@ -122,9 +124,10 @@ impl Process {
     }
 
     /// Starts the command, polls its job or checks its changes, depending on the state, and moves to the next state.
+    /// Output collects in `held`, and the user sees it only after `release`.
     fn step(&mut self, run: &mut dyn Run, files: &StringMap, is_interrupted: bool) {
         let now = run.world().now();
-        let refusals = run.world().refused_requests();
+        let refusals_before = run.world().refused_requests();
         let waited_us = now.saturating_sub(*self.started_us.get_or_insert(now));
         let mut call = Call {
             run,
@@ -140,7 +143,7 @@ impl Process {
         };
 
         let is_start = matches!(self.state, State::Due(_));
-        // `Ok` means that a job goes on. A command that has finished yields `Stop::Exit`.
+        // `Ok` means that a job goes on. So `and` turns the success of a start or of a commit into `Stop::Exit`.
         let outcome = match &mut self.state {
             State::Runs(job) if is_interrupted => job.interrupt(&mut call),
             State::Runs(job) => job.poll(&mut call),
@@ -180,6 +183,7 @@ impl Process {
                 }
                 return;
             }
+            // The wait has timed out, so an exception replaces the held output.
             Err(Stop::Wait { call: name, .. }) => {
                 self.held.take();
                 let message = format!("Timed out waiting for a node assignment. Call: {name}");
@@ -202,7 +206,8 @@ impl Process {
         // A tool that has requested changes ends only once they are confirmed. Its output is held until then.
         if call.has_acted && is_start {
             let offset = call.world().metadata().offset;
-            let refusals = refusals.max(call.world().refused_requests());
+            // The tool has seen the refusals up to now, so only a later one fails it.
+            let refusals = refusals_before.max(call.world().refused_requests());
             self.state = State::Awaits {
                 status,
                 offset,
@@ -245,6 +250,7 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
             if obsolete::replacement(call.words, name).is_none() {
                 call.note("Type help to see the commands of this terminal.");
             }
+            // 127 is the status of a shell for an unknown command.
             Err(Stop::Exit(127))
         }
     }
@@ -258,7 +264,7 @@ fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     if world.refused_requests() > refusals
         && let Some(last) = world.last_not_done()
     {
-        // The held output reports a success that has not come about.
+        // Drop the output so far, because it reports a success that has not come about.
         call.screen.take();
         return Err(
             JavaException::from_error(last.error.unwrap_or(ErrorCode::UnknownServerError))
@@ -266,7 +272,9 @@ fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
                 .into(),
         );
     }
-    if world.is_admin_busy() || call.image().offset < offset.min(world.metadata().offset) {
+    // `image` is the broker's copy of the metadata. It cannot get ahead of the controller's, so that caps the wait.
+    let is_broker_behind = call.image().offset < offset.min(world.metadata().offset);
+    if world.is_admin_busy() || is_broker_behind {
         let why = "The cluster has not confirmed the change yet.".to_owned();
         return Err(Stop::Wait { why, call: "metadata" });
     }

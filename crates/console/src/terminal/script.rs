@@ -126,10 +126,12 @@ impl Script {
             self.has_timed_out = true;
             self.interrupt(run, session);
         }
+        // Each turn does the innermost work that is left: the running command, the next pipeline of the text in `rest`,
+        // the next iteration of the program, or its branch.
         let mut has_repeated = false;
         loop {
             if let Some(running) = &mut self.running {
-                let (ended, output) = match running {
+                let (exit_status, output) = match running {
                     Running::Process(process) => (process.poll(run, &session.files), process.take_output()),
                     Running::Script(inner) | Running::Substitution(inner) => {
                         (inner.poll(run, session, budget), inner.screen.take())
@@ -140,7 +142,7 @@ impl Script {
                 let bytes: usize = output.iter().map(|(_, text)| text.len()).sum();
                 *budget = budget.saturating_sub((bytes / BYTES_PER_PIPELINE) as u32);
                 self.pass_on(output, session);
-                let Some(status) = ended else {
+                let Some(status) = exit_status else {
                     self.serve_pipe(run, session);
                     return None;
                 };
@@ -151,15 +153,15 @@ impl Script {
             } else if self.rest.is_some() {
                 *budget = budget.checked_sub(1)?;
                 self.start_pipeline(session, run.world());
-            } else if let Some(round) = self.program.iterations.pop_front() {
-                self.rest = Some((ListOperator::Always, round.text.to_string()));
-                round
+            } else if let Some(iteration) = self.program.iterations.pop_front() {
+                self.rest = Some((ListOperator::Always, iteration.text.to_string()));
+                iteration
                     .variables
                     .iter()
                     .for_each(|(name, value)| session.set_variable(name, value));
                 if self.program.repeats {
-                    self.program.iterations.push_back(round);
-                    // Yield, so that simulated time can advance during an endless loop.
+                    self.program.iterations.push_back(iteration);
+                    // Yield at the second iteration of a poll, so that simulated time advances in an endless loop.
                     if std::mem::replace(&mut has_repeated, true) {
                         return None;
                     }
@@ -193,6 +195,8 @@ impl Script {
         let Some((operator, text)) = self.rest.take() else {
             return;
         };
+
+        // Set the variables that the shell itself provides.
         let brokers = (1..=world.setup().brokers).map(|broker| Call::address(BrokerId(broker)));
         self.previous_status = self.status;
         session.pipelines += 1;
@@ -210,9 +214,10 @@ impl Script {
             ListOperator::IfSuccess => self.status == 0,
             ListOperator::IfFailure => self.status != 0,
         };
-        // A skipped pipeline is still parsed to find its end, but its substitutions do not run.
+        // A skipped pipeline is still parsed to find its end, but its substitutions do not run. `self.outputs` has the
+        // results of those `$(…)` that have run so far.
         match first_pipeline(&text, variables, should_run.then_some(&self.outputs)) {
-            Ok((stages, next, rest)) => {
+            Ok((stages, next_operator, rest)) => {
                 // An assignment exits with the status of its last `$(…)`, or with 0 if it has none.
                 if std::mem::take(&mut self.outputs).is_empty() {
                     self.output_status = 0;
@@ -220,7 +225,7 @@ impl Script {
                 self.rest = if rest.trim().is_empty() {
                     None
                 } else {
-                    Some((next, rest))
+                    Some((next_operator, rest))
                 };
                 if should_run {
                     self.is_negated = stages[0].is_negated;
@@ -229,7 +234,7 @@ impl Script {
                 }
             }
             Err(ShellParseError::NeedsSubstitution(commands)) => {
-                // The pipeline is parsed again once the substitution has its output.
+                // Run the substitution first, without input or redirections. The pipeline is then parsed again.
                 self.rest = Some((operator, text));
                 self.stage = Stage::default();
                 self.running = self
@@ -257,12 +262,12 @@ impl Script {
             self.rest = None;
             return None;
         }
-        // A `while read` loop uses up the input, so its body gets none.
-        let is_read = !program.reads.is_empty();
+        // A `while read` loop turns each line of the input into an iteration, so its body gets no input.
+        let is_read_loop = !program.reads.is_empty();
         Some(Box::new(Self {
             deadline_us: program.timeout_us.map(|time_us| world.now().saturating_add(time_us)),
             program: program.reading(input.as_deref().unwrap_or_default()),
-            input: if is_read { None } else { input },
+            input: if is_read_loop { None } else { input },
             container: self.container.clone(),
             depth: self.depth + 1,
             status,
@@ -281,12 +286,14 @@ impl Script {
             self.output_status = 0;
             stage.words.retain(|word| word.contains('='));
         }
+        // Apply the leading `NAME=VALUE` words. An assignment has the exit status of its last `$(…)`.
         while let Some((name, value)) = stage.words.first().and_then(|word| word.split_once('=')) {
             session.set_variable(name, value);
             stage.words.remove(0);
             self.status = self.output_status;
         }
 
+        // Read the file of `< FILE`.
         let input = match stage.from.take() {
             Some(name) if name == "/dev/null" => Some(String::new()),
             Some(name) if find_file(&session.files, &name).is_none() => {
@@ -298,12 +305,14 @@ impl Script {
         // A file takes precedence over a here-document, and that over the pipe.
         let input = input.or(stage.here.take()).or(piped);
 
+        // A stage is a compound command, such as a loop, or else a simple command.
         let block = stage.block.take();
         let words = std::mem::take(&mut stage.words);
         self.stage = stage;
         self.has_explained_pipe = false;
         self.running = match block {
             Some(program) => {
+                // The first `$?` in the block. It is 0 in a loop such as `while true`, whose condition has succeeded.
                 let status = if program.resets_status() {
                     0
                 } else {
@@ -324,7 +333,8 @@ impl Script {
         }
     }
 
-    /// Starts a simple command, after expanding its alias and removing wrappers such as `docker exec`.
+    /// Starts a simple command, after expanding its alias and removing wrappers such as `docker exec`. Returns `None`
+    /// if nothing is left to run.
     fn start_command(
         &mut self,
         mut words: Vec<String>,
@@ -337,6 +347,7 @@ impl Script {
         }
         let screen = Screen::default();
         let mut container = self.container.clone().or(session.container.clone());
+        // `launch` removes one wrapper at a time. The loop breaks for a command that only prints a note.
         let (note, status) = loop {
             if words.is_empty() {
                 return None;
@@ -360,13 +371,14 @@ impl Script {
                     }
                     // A program that was built from the input has used it up.
                     let input = if program.takes_input { None } else { input };
-                    // Unlike a block, this is a new shell, in which no command has run yet.
+                    // Unlike a block, this is a new shell, in which no command has run yet. So `$?` is 0.
                     let mut running = self.inner(program, input, 0, world).map(Running::Script);
                     if let Some(Running::Script(inner)) = &mut running {
                         inner.container = container;
                     }
                     return running;
                 }
+                // An interactive shell only marks the session as being in a container, until `exit`.
                 Launch::Shell => {
                     session.container = Some(container.unwrap_or_default());
                     break (
@@ -384,6 +396,7 @@ impl Script {
     /// Routes the output of the running command to the screen, a pipe or a file.
     fn pass_on(&mut self, output: Vec<(Stream, String)>, session: &mut Session) {
         let is_captured = matches!(self.running, Some(Running::Substitution(_)));
+        // `self.piped` collects standard output for a `$(…)`, for a `> FILE`, or for the next command of the pipeline.
         let is_piped = is_captured || self.stage.to.is_some() || !self.stages.is_empty();
         for (stream, text) in output {
             let is_error = matches!(stream, Stream::Err | Stream::Usage);
@@ -395,27 +408,26 @@ impl Script {
             // `&1` is from `2>&1`, which sends errors wherever standard output goes.
             match redirection {
                 Some(file) if file != "&1" => session.append(file, &text, &self.screen),
-                merged if (stream == Stream::Out || merged.is_some()) && is_piped => {
-                    let kept = if self.piped.len() <= MAX_BYTES {
-                        text.as_str()
-                    } else {
-                        ""
-                    };
-                    self.piped.push_str(kept);
+                to_stdout if (stream == Stream::Out || to_stdout.is_some()) && is_piped => {
+                    // A full pipe drops the rest.
+                    if self.piped.len() <= MAX_BYTES {
+                        self.piped.push_str(&text);
+                    }
                 }
                 _ => self.screen.write(stream, &text),
             }
         }
     }
 
-    /// Services the pipe after a command that never ends, such as a consumer. Lines are streamed through `grep`, and
-    /// `head` interrupts the command once it has enough.
+    /// Passes on the output of a command that never ends, such as a consumer, while it runs. Lines are streamed through
+    /// `grep` or `jq`, and `head` interrupts the command once it has enough. Any other command has to wait for the end.
     fn serve_pipe(&mut self, run: &mut dyn Run, session: &Session) {
         let Some(next) = self.stages.front() else { return };
         if self.piped.is_empty() || !self.is_command_endless() {
             return;
         }
 
+        // Only the last command can be streamed, and only if neither command redirects its output `to` a file.
         let is_last_and_on_screen = self.stages.len() == 1 && next.to.is_none() && self.stage.to.is_none();
         match next.words.first().map_or("", String::as_str) {
             "head" => {
@@ -437,6 +449,7 @@ impl Script {
                     }
                 }
             }
+            // Otherwise explain the wait, once.
             _ if std::mem::replace(&mut self.has_explained_pipe, true) => {}
             _ => self.screen.line(
                 Stream::Note,
@@ -449,14 +462,16 @@ impl Script {
     fn end_stage(&mut self, status: i32, session: &mut Session, world: &World) {
         let mut piped = std::mem::take(&mut self.piped);
         if let Some(Running::Substitution(_)) = self.running.take() {
-            // Ctrl-C has dropped the pipeline that waited for this substitution.
+            // `rest` has the pipeline that waits for this `$(…)`. If Ctrl-C has dropped it, this status is the last.
             if self.rest.is_none() {
                 self.status = status;
             }
             self.output_status = status;
+            // As in Bash, the result of a substitution has no trailing newlines.
             return self.outputs.push(piped.trim_end_matches('\n').to_owned());
         }
         self.status = status;
+        // A variable without a value may be the reason for the failure.
         if status != 0 && !self.stage.unset.is_empty() {
             let line = format!("These variables have no value: {}.", self.stage.unset.join(", "));
             self.screen.line(Stream::Note, &line);

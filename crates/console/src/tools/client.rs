@@ -32,11 +32,12 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
     Ok(properties)
 }
 
-/// Returns the properties that are simulated, validated against their [definitions](ConfigDefinition). All others are
-/// dropped, so that no password ends up in a run's link.
+/// Returns the properties that are simulated, validated against their [definitions](ConfigDefinition) in `table`. All
+/// others are dropped, so that no password ends up in a run's link.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, JavaException> {
     let mut fields = Fields::default();
     let mut ignored = Vec::new();
+    // `USER` tells the simulated client who has logged in. It comes only from the credentials, and cannot be given.
     let user = call.user_in(properties);
     if let Some(user) = user {
         fields.set(USER, &user);
@@ -48,6 +49,7 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
             Some(definition) => {
                 let value = value.unwrap_or_default().trim();
                 let mut checked = definition.check(name, value);
+                // Kafka reports an unknown partitioner as a missing class.
                 if name == Setting::PARTITIONER_CLASS.name && checked.is_err() {
                     let reason = format!("Class {value} could not be found.");
                     checked = Err(ConfigError::invalid_value(name, value, &reason));
@@ -121,12 +123,13 @@ pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties:
         return Ok(());
     }
     // An idempotent producer first needs a producer id, which requires IdempotentWrite on the cluster or Write on any
-    // topic.
-    let gets_id = call.permissions().is_none_or(|user| {
+    // topic. A super user has no list of permissions.
+    let gets_producer_id = call.permissions().is_none_or(|user| {
         user.allows_on_cluster(AclOperation::IdempotentWrite)
             || user.allows_on_any(AclOperation::Write, ResourceType::Topic)
     });
-    if gets_id || !is_idempotent(properties) || properties.get(Setting::TRANSACTIONAL_ID).is_some() {
+    // A transactional producer gets its id through its transactional id, which was checked above.
+    if gets_producer_id || !is_idempotent(properties) || properties.get(Setting::TRANSACTIONAL_ID).is_some() {
         return Err(not_authorized(topic));
     }
     // The producer gets no id, so it fails before it tries to write to the topic.

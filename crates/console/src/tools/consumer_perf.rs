@@ -57,6 +57,7 @@ fn run(call: &mut Call) -> Outcome {
     }
     let wanted = call.options.number("messages")?.or(call.options.number("num-records")?);
     let wanted = wanted.unwrap_or(0).max(0).cast_unsigned();
+    // The default is that of the real tool, 10 s. The upper limit is one day.
     let timeout_ms = call
         .options
         .number("timeout")?
@@ -73,6 +74,7 @@ fn run(call: &mut Call) -> Outcome {
     // Keep only the properties that are simulated. The group id comes from `--group` alone.
     let mut fields = simulated(call, &given, CONSUMER_PROPERTIES)?;
     fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
+    // Without `--group`, the id is drawn from the seed and the number of consumers, so each test draws its own.
     let mut random = Random::named(
         call.world().setup().seed,
         &format!("perf {}", call.world().consumer_count()),
@@ -148,6 +150,7 @@ impl ConsumerPerfJob {
 
     /// Prints the result row. The rates come twice: over the whole time, and without the time to join the group.
     fn print(&self, call: &Call, records: u64, bytes: u64, end_us: Micros) {
+        // The tool's date format has a colon before the milliseconds, where a log line has a comma.
         let [start, end] = [self.start_us, end_us].map(|at| clock::date(at).replace(',', ":"));
         let since_start = |at_us: Micros| (at_us / 1_000).saturating_sub(self.start_us / 1_000);
         let all_ms = since_start(end_us);
@@ -155,16 +158,18 @@ impl ConsumerPerfJob {
         let megabytes = bytes as f64 / 1_048_576.0;
         let fetch_ms = all_ms.saturating_sub(join_ms);
         let rates = |ms: u64| [megabytes, records as f64].map(|amount| amount * 1_000.0 / ms.max(1) as f64);
-        let [all_mb, all_rate] = rates(all_ms);
-        let [fetch_mb, fetch_rate] = rates(fetch_ms);
+        let [all_mb_per_s, all_records_per_s] = rates(all_ms);
+        let [fetch_mb_per_s, fetch_records_per_s] = rates(fetch_ms);
         call.out(&format!(
-            "{start}, {end}, {megabytes:.4}, {all_mb:.4}, {records}, {all_rate:.4}, {join_ms}, {fetch_ms}, \
-            {fetch_mb:.4}, {fetch_rate:.4}"
+            "{start}, {end}, {megabytes:.4}, {all_mb_per_s:.4}, {records}, {all_records_per_s:.4}, {join_ms}, \
+            {fetch_ms}, {fetch_mb_per_s:.4}, {fetch_records_per_s:.4}"
         ));
     }
 }
 
 impl Job for ConsumerPerfJob {
+    /// Waits until the consumer has read the wanted records, or none has come for `timeout_ms`, and then prints the
+    /// result. Returns `Ok` while the test goes on.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         // Start the consumer as soon as its topic exists. It gets the highest consumer number.
         if self.consumer.is_none()
@@ -184,6 +189,8 @@ impl Job for ConsumerPerfJob {
             .map(ConsumerApp::printer);
         let (records, bytes, times_us) =
             printer.map_or((0, 0, None), |printer| (printer.count, printer.bytes, printer.times_us));
+        // The consumer has joined at its first assignment. If the trace has dropped that event, the first record
+        // counts. `self.seen` marks the events that have been searched.
         if self.joined_us.is_none() {
             let mut consumer_events = world
                 .trace()
@@ -197,7 +204,7 @@ impl Job for ConsumerPerfJob {
         let last_us = times_us.map_or(self.start_us, |(_, last)| last);
         let deadline_us = last_us + self.timeout_ms * 1_000;
         if records >= self.wanted {
-            // The consumer commits and leaves its group by itself.
+            // The consumer commits and leaves its group by itself. Wait for that, but not beyond the deadline.
             if self
                 .consumer
                 .is_some_and(|number| world.is_alive(NodeId::Consumer(number)))
@@ -217,6 +224,7 @@ impl Job for ConsumerPerfJob {
         } else {
             return Ok(());
         }
+        // Even after a timeout, the exit status is 0.
         self.stop(call, 0)
     }
 

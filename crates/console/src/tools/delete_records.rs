@@ -22,6 +22,8 @@ The offset -1 deletes all records.
     run,
 };
 
+/// Runs `kafka-delete-records`: deletes the records before each offset in the JSON file, and prints a result for each
+/// partition.
 fn run(call: &mut Call) -> Outcome {
     call.options.require("bootstrap-server offset-json-file")?;
     let offsets = offsets(&call.read_text(&call.options.text("offset-json-file")?)?)?;
@@ -37,7 +39,8 @@ fn run(call: &mut Call) -> Outcome {
     }
 
     call.connect()?;
-    // Delete nothing until every partition has a leader, because a tool that waits is retried from the start.
+    // Delete nothing until every partition has a leader, because a tool that waits is retried from the start. A
+    // partition that the user may not describe is not waited for: it gets its error below.
     for partition in partitions
         .iter()
         .filter(|one| call.may(AdminApi::DescribeTopics, &one.topic))
@@ -103,7 +106,8 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
     if call.authorize(AdminApi::DeleteRecords, &partition.topic).is_err() {
         return Ok(Err(ErrorCode::TopicAuthorizationFailed));
     }
-    // Checked here, because `try_act` would report this error as a limitation of the simulation.
+    // Kafka deletes no records from a topic that is only compacted. This is checked here, because `try_admin` would
+    // report the error as a limitation of the simulation.
     if cleanup.compact && !cleanup.delete {
         return Ok(Err(ErrorCode::PolicyViolation));
     }
@@ -122,13 +126,14 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
 
 /// Prints the real tool's log line and result for a partition that has failed, and explains them in notes.
 fn report(call: &Call, partition: &TopicPartition, error: ErrorCode) {
-    let kind = if error == ErrorCode::TopicAuthorizationFailed {
+    // The admin client's log calls every other error "unexpected".
+    let adjective = if error == ErrorCode::TopicAuthorizationFailed {
         ""
     } else {
         " unexpected"
     };
     let message = format!(
-        "DeleteRecords request for topic partition {partition} failed due to an{kind} error {}",
+        "DeleteRecords request for topic partition {partition} failed due to an{adjective} error {}",
         error.name()
     );
     call.log_of_admin(&message, "DeleteRecordsHandler");

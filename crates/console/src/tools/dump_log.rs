@@ -41,16 +41,18 @@ pub(super) static TOOL: Tool = Tool {
 /// The maximum number of lines printed for one file.
 const MAX_LINES: usize = 10_000;
 
+/// Runs `kafka-dump-log` on each of the comma-separated `--files`.
 fn run(call: &mut Call) -> Outcome {
+    // The parser accepts these two options for every tool, but this real one does not have them.
     if let Some(name) = call.options.among("bootstrap-server command-config").first() {
         call.note("This tool reads files, and asks no broker.");
         let message = format!("{name} is not a recognized option");
         return Err(JavaException::new("joptsimple.UnrecognizedOptionException", &message).into());
     }
     call.options.require("files")?;
-    let others =
+    let unsupported_decoders =
         "cluster-metadata-decoder transaction-log-decoder share-group-state-decoder remote-log-metadata-decoder";
-    if let Some(decoder) = call.options.among(others).first() {
+    if let Some(decoder) = call.options.among(unsupported_decoders).first() {
         let instead = "kafka-metadata-quorum, kafka-transactions and kafka-share-groups show that state.";
         return Err(Stop::Unsupported(format!("--{decoder} is not simulated. {instead}")));
     }
@@ -75,6 +77,7 @@ fn dump(call: &Call, path: &str) -> Outcome {
         return Ok(());
     }
 
+    // The broker that has this folder, and its log of the partition.
     let replica = call.location.log(folder, call.world());
     let base_offset = match name {
         // A `*` in place of the base offset stands for the first segment.
@@ -86,8 +89,8 @@ fn dump(call: &Call, path: &str) -> Outcome {
     if extension == "log" {
         call.out(&format!("Log starting offset: {base_offset}"));
     }
-    let segment = |log: &Log| log.segments().iter().position(|segment| segment.base == base_offset);
-    let Some((broker, log, segment_index)) = replica.and_then(|(broker, log)| Some((broker, log, segment(log)?)))
+    let find_segment = |log: &Log| log.segments().iter().position(|segment| segment.base == base_offset);
+    let Some((broker, log, segment_index)) = replica.and_then(|(broker, log)| Some((broker, log, find_segment(log)?)))
     else {
         call.note(&match replica {
             Some(_) => format!("ls {folder} lists the segments."),
@@ -95,11 +98,13 @@ fn dump(call: &Call, path: &str) -> Outcome {
                 "The file's folder must be a partition of that broker. ls /var/lib/kafka/data lists them.".to_owned()
             }
         });
+        // The real tool opens the `.log` file even to dump an index, so the exception names that file.
         let path = format!("{}.log", path.trim_end_matches(extension).trim_end_matches('.'));
         return Err(JavaException::new("java.nio.file.NoSuchFileException", &path).into());
     };
 
     let id = call.id(broker);
+    // A path outside the log directory does not show whose replica it is.
     if !folder.starts_with(&format!("{}/", log_dir(id))) {
         call.screen
             .note_once(&format!("This is the replica on broker {id}, in {}.", log_dir(id)));
@@ -120,11 +125,11 @@ fn millis(timestamp: Timestamp) -> i64 {
 fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
     let indexes = log.indexes(segment_index);
     let base = log.segments()[segment_index].base;
-    let is_of_time = path.ends_with("timeindex");
+    let is_time_index = path.ends_with("timeindex");
     if call.options.has("index-sanity-check") {
         return call.out(&format!("{path} passed sanity check."));
     }
-    let mut lines: Vec<String> = if is_of_time {
+    let mut lines: Vec<String> = if is_time_index {
         let line = |(time, offset): &(Timestamp, u64)| format!("timestamp: {} offset: {offset}", millis(*time));
         indexes.times.iter().map(line).collect()
     } else {
@@ -132,8 +137,9 @@ fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
         indexes.offsets.iter().map(line).collect()
     };
     // The index of the active segment is a file full of zeros, and the real tool reads the first of them as an entry.
-    if lines.is_empty() && segment_index + 1 == log.segments().len() {
-        lines.push(if is_of_time {
+    let is_active_segment = segment_index + 1 == log.segments().len();
+    if lines.is_empty() && is_active_segment {
+        lines.push(if is_time_index {
             format!("timestamp: 0 offset: {base}")
         } else {
             format!("offset: {base} position: 0")
@@ -145,7 +151,7 @@ fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
             .map(|first| first.end_offset() - 1)
             .filter(|last| *last != base)
         {
-            call.err(&if is_of_time {
+            call.err(&if is_time_index {
                 format!(
                     "The following indexed offsets are not found in :{path}\nIndexed offset: {base}, found log \
                 offset: {last}"
@@ -214,19 +220,22 @@ fn batch_line(entry: &LogEntry, position: i64, timestamp_type: &str) -> String {
     let (producer, epoch) = batch.sequence().map_or(("-1".to_owned(), "-1".to_owned()), |sequence| {
         (sequence.producer_id.to_string(), sequence.epoch.to_string())
     });
+    // The end of Java's `OptionalLong.empty` or `OptionalLong[5]`.
     let horizon = batch
         .delete_horizon()
         .map_or(".empty".to_owned(), |at| format!("[{}]", millis(at)));
     let time = millis(batch.max_timestamp());
     let size = batch.size_bytes();
-    // Like a real CRC, this made-up one is the same on all replicas.
+    // A batch has no bytes, so the CRC is made up from four bytes of a hash. `ordinal` is the batch's position among
+    // its producer's records. Like a real CRC, the result is the same on all replicas.
     let [a, b, c, d, ..] = md5::compute(format!("{producer} {} {time} {size}", batch.ordinal)).0;
+    // Kafka counts a transaction marker as a record.
+    let count = batch.len() + u32::from(batch.marker().is_some());
     format!(
-        "baseOffset: {first} lastOffset: {last} count: {} baseSequence: {} lastSequence: {} producerId: {producer} \
-        producerEpoch: {epoch} partitionLeaderEpoch: {} isTransactional: {} isControl: {} \
+        "baseOffset: {first} lastOffset: {last} count: {count} baseSequence: {} lastSequence: {} \
+        producerId: {producer} producerEpoch: {epoch} partitionLeaderEpoch: {} isTransactional: {} isControl: {} \
         deleteHorizonMs: OptionalLong{horizon} position: {position} {timestamp_type}: {time} size: {size} \
         magic: 2 compresscodec: {} crc: {} isvalid: true",
-        batch.len() + u32::from(batch.marker().is_some()),
         sequence(entry, 0),
         sequence(entry, batch.offsets() - 1),
         entry.leader_epoch,
@@ -252,6 +261,7 @@ fn sequence(entry: &LogEntry, offset_delta: u32) -> i64 {
 fn records(call: &Call, entry: &LogEntry, timestamp_type: &str, prints_data: bool) {
     let batch = &entry.batch;
     let prints_metadata = !call.options.has("skip-record-metadata");
+    // The key and the value of a marker have fixed sizes.
     if prints_metadata && let Some(marker) = batch.marker() {
         call.out(&format!(
             "| offset: {} {timestamp_type}: {} keySize: 4 valueSize: 6 sequence: -1 headerKeys: [] \

@@ -51,6 +51,7 @@ static SYNTAX: Syntax = Syntax {
 /// The requested level of each feature, by name. A name may be that of an unknown feature.
 type Levels = BTreeMap<String, u8>;
 
+/// Runs the subcommand of `kafka-features`. The first two need no cluster. `terse` prints one line, and fails.
 fn run(call: &mut Call) -> Outcome {
     match SYNTAX.parse(call)? {
         "version-mapping" => version_mapping(call),
@@ -127,6 +128,8 @@ fn dependencies(call: &Call) -> Outcome {
 fn describe(call: &Call) -> Outcome {
     let world = call.world();
     let id = call.options.number("node-id")?;
+    // The node that answers is that of `--node-id`, or else the active controller or the connected broker. The epoch of
+    // the features is its metadata offset.
     let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
         call.need_controller("describeFeatures")?;
         let is_named = |one: &&Controller| id == Some(world.setup().controller_id(one.number()).into());
@@ -155,6 +158,7 @@ fn describe(call: &Call) -> Outcome {
     sort_by_key(&mut by_name, |(name, _)| *name);
     for (name, feature) in by_name {
         let (min, max) = version.supported(feature).into_inner();
+        // A level of `metadata.version` is printed by its name, such as `4.0-IV3`.
         let [min, max_text, finalized] = [min, max, levels.seen_by(version, feature)].map(|level| match feature {
             Feature::Metadata => metadata_name(level).map_or(format!("UNKNOWN {level}"), str::to_owned),
             _ => level.to_string(),
@@ -172,7 +176,8 @@ fn describe(call: &Call) -> Outcome {
 
 /// Returns the level to set for each feature: those that the options name, or all those of a release.
 fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
-    let mut levels = named_levels(call, command != "disable")?;
+    let has_level = command != "disable";
+    let mut levels = named_levels(call, has_level)?;
     if let Some(name) = call.options.value("metadata")? {
         call.out(" `metadata` flag is deprecated and may be removed in a future release.");
         levels.insert(Feature::Metadata.name().to_owned(), release_level(call, &name)?);
@@ -200,6 +205,7 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         _ => UpgradeType::Downgrade,
     };
     call.need_controller("updateFeatures")?;
+    // The message for each feature that the controller would refuse. A dry run prints them without sending anything.
     let refusals = call.world().refused_features(kind, &wanted).ok_or(Stop::Exit(1))?;
 
     let is_dry_run = call.options.has("dry-run");
@@ -207,10 +213,12 @@ fn update(call: &mut Call, command: &str) -> Outcome {
     for (name, level) in wanted.iter().filter(|(name, _)| Feature::named(name).is_some()) {
         fields.set(name, level);
     }
-    // The action cannot carry an unknown feature, so the controller would not reject the update because of it.
-    // So nothing is sent if there is such a feature and the whole update is refused.
-    let may_send = fields.0.len() == wanted.len() || refusals.len() < wanted.len();
-    if !is_dry_run && may_send {
+    // `fields` leaves out unknown features. If such a feature fails the whole update, the others must not be sent: the
+    // controller would not see it, and would apply them.
+    let are_all_known = fields.0.len() == wanted.len();
+    let is_any_accepted = refusals.len() < wanted.len();
+    if !is_dry_run && (are_all_known || is_any_accepted) {
+        // The errors are in `refusals` already.
         _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;
     }
 

@@ -32,6 +32,7 @@ fn report(call: &Call, thrown: &JavaException) -> i32 {
     1
 }
 
+/// Runs `kafka-get-offsets`: prints the offset at `--time` for each selected partition that has one.
 fn run(call: &mut Call) -> Outcome {
     call.options.require("bootstrap-server")?;
     let filters = filters(call)?;
@@ -57,6 +58,7 @@ fn run(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Parses the value of `--time`: the name or the number of a special offset, or else a timestamp in milliseconds.
 fn spec(time: &str) -> Outcome<OffsetSpec> {
     Ok(match time {
         "-1" | "latest" => OffsetSpec::Latest,
@@ -94,8 +96,8 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
             };
             let range = match partitions.split_once('-') {
                 Some((from, to)) => bound(from, 0).zip(bound(to, i64::MAX)),
-                // One number selects that partition, and no number selects all.
-                None => bound(partitions, 0).zip(bound(partitions, i64::MAX - 1).map(|last| last + 1)),
+                None if partitions.is_empty() => Some((0, i64::MAX)),
+                None => bound(partitions, 0).map(|index| (index, index + 1)),
             };
             let (from, to) =
                 range.ok_or_else(|| JavaException::illegal(&format!("Invalid rule specification: {rule}")))?;
@@ -103,6 +105,8 @@ fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
         }
         return Ok(filters);
     }
+
+    // Otherwise `--topic` and `--partitions` select, and each defaults to all.
     let topic = topic_filter(&call.options.value("topic")?.unwrap_or(".*".to_owned()))?;
     let listed = call.options.text("partitions")?;
     for number in listed.split_terminator(',') {

@@ -12,6 +12,7 @@ pub(super) fn operation(message: &str) -> JavaException {
 /// Jackson's wording.
 pub(super) fn parse(text: &str) -> Result<Value, JavaException> {
     let json: Value = serde_json::from_str(text).map_err(|error| {
+        // Find the text at the error, whose line and column count from 1. A word there is an unrecognized token.
         let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
         let rest = line.get(error.column().saturating_sub(1)..).unwrap_or_default();
         let problem = match rest.split(|next: char| !next.is_alphanumeric()).next() {

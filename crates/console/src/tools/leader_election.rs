@@ -28,6 +28,7 @@ pub(super) static TOOL: Tool = Tool {
 /// Elects leaders for the partitions that need it, and prints each outcome in the order of the real tool, which keeps
 /// them in hash maps.
 fn run(call: &mut Call) -> Outcome {
+    // `listed` is `None` with `--all-topic-partitions`.
     let (kind, listed) = check(call)?;
     call.connect()?;
     call.need_controller("electLeaders")?;
@@ -60,7 +61,10 @@ fn run(call: &mut Call) -> Outcome {
 
     partitions_by_hash(&mut to_elect);
     // Read the result from the controller's metadata, because the broker's image lags behind.
-    let state_after = |partition: &TopicPartition| call.world().metadata().partitions.get(&call.state(partition)?.0);
+    let state_after = |partition: &TopicPartition| {
+        let (id, _) = call.state(partition)?;
+        call.world().metadata().partitions.get(&id)
+    };
     let (mut elected, mut failed): (Vec<_>, Vec<_>) = to_elect
         .into_iter()
         .partition(|one| state_after(one).is_some_and(has_wanted_leader));
@@ -74,6 +78,7 @@ fn run(call: &mut Call) -> Outcome {
             joined(elected, ", ")
         ));
     }
+    // In an election for all partitions, the controller does not report those that needed none.
     if listed.is_some() && !already_elected.is_empty() {
         call.out(&format!(
             "Valid replica already elected for partitions {}",
@@ -81,6 +86,7 @@ fn run(call: &mut Call) -> Outcome {
         ));
     }
 
+    // Each failure is printed, and is then repeated as a suppressed exception of the final one.
     let mut suppressed = String::new();
     for partition in &failed {
         let unknown = |what: &str| JavaException::api("UnknownTopicOrPartition", what);

@@ -22,6 +22,7 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
+/// Runs `kafka-log-dirs`: prints the replicas on the brokers of `--broker-list`, or on all brokers, as JSON.
 fn run(call: &mut Call) -> Outcome {
     call.options.require("bootstrap-server describe")?;
     let list = call.options.text("broker-list")?;
@@ -53,6 +54,8 @@ fn run(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Returns the JSON for the log directory of a broker, or waits while it is down. `topics` is a comma-separated list,
+/// and selects all topics if it is empty.
 fn describe(call: &Call, broker: BrokerId, topics: &str) -> Outcome<String> {
     let id = call.id(broker);
     let running = call.world().running_broker(broker).ok_or_else(|| Stop::Wait {
@@ -65,8 +68,10 @@ fn describe(call: &Call, broker: BrokerId, topics: &str) -> Outcome<String> {
     partitions.retain(|partition| topics.is_empty() || topics.split(',').any(|topic| topic == partition.topic));
     partitions_by_hash(&mut partitions);
     let describe = |partition: &TopicPartition| {
-        let replica = running.replica(call.state(partition)?.0)?;
+        let (partition_id, _) = call.state(partition)?;
+        let replica = running.replica(partition_id)?;
         let size = replica.log().bytes();
+        // Kafka's definition (`ReplicaManager.getLogEndOffsetLag`), and not the lag behind the leader.
         let lag = replica.high_watermark().saturating_sub(replica.log().end());
         Some(format!(
             r#"{{"partition":"{partition}","size":{size},"offsetLag":{lag},"isFuture":false}}"#

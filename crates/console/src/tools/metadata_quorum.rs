@@ -39,6 +39,8 @@ static SYNTAX: Syntax = Syntax {
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 const NO_DIRECTORY: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
+/// Runs `kafka-metadata-quorum`. Only `describe` works, because the simulated voters are fixed. The other subcommands
+/// fail with an error of the real tool, except for a dry run.
 fn run(call: &mut Call) -> Outcome {
     let command = SYNTAX.parse(call)?;
     // These errors are one line, without a stack trace.
@@ -117,6 +119,7 @@ fn status(call: &Call) -> Outcome {
     let voters = replicas.iter().filter(|replica| replica.status != "Observer");
     let slowest = voters.min_by_key(|replica| replica.log_end).unwrap_or(&replicas[0]);
     let lag = replicas[0].log_end - slowest.log_end;
+    // The time since the slowest voter has fetched: 0 if it has caught up, and -1 if it has never fetched.
     let lag_ms = slowest.fetched_us.map_or(-1, |at| {
         if lag == 0 {
             0
@@ -125,6 +128,7 @@ fn status(call: &Call) -> Outcome {
         }
     });
 
+    // Controllers are numbered from 1, and have consecutive ports.
     let voter = |number: u8| {
         let id = call.world().setup().controller_id(number);
         let port = CONTROLLER_PORT + u32::from(number) - 1;

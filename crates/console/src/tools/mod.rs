@@ -110,10 +110,12 @@ impl Tool {
         if (has("--help") || has("-h")) && self.syntax.is_some() {
             call.out(&format!("{}: {}", self.name, self.about));
             call.print(&self.help());
-            return Err(Stop::Exit(is_transactions.into()));
+            // Only `kafka-transactions` exits with status 1 after its help.
+            return Err(Stop::Exit(i32::from(is_transactions)));
         }
         if self.syntax.is_none() {
-            if call.words.len() == 1 || has("--help") {
+            let has_no_arguments = call.words.len() == 1;
+            if has_no_arguments || has("--help") {
                 return usage(&format!("{}: {}", self.name, self.about));
             }
             let allows_abbreviations = self.name == "kafka-get-offsets";

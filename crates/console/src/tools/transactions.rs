@@ -69,6 +69,7 @@ fn fail_to<T>(what: &str, why: &str) -> Outcome<T> {
     ))
 }
 
+/// Runs the subcommand of `kafka-transactions`.
 fn run(call: &mut Call) -> Outcome {
     let command = SYNTAX.parse(call)?;
     call.connect()?;
@@ -108,6 +109,7 @@ fn find<'c>(call: &'c Call, id: &str) -> Option<(u32, &'c TransactionMetadata)> 
     Some((call.id(call.world().transaction_coordinator(id)?), state))
 }
 
+/// Runs `list`: prints the transactional ids that the user may describe, and that pass the filters.
 fn list(call: &Call) -> Outcome {
     let pattern = call
         .options
@@ -119,14 +121,15 @@ fn list(call: &Call) -> Outcome {
         ))
     })?;
     let now = millis(call.world().now());
-    let longer_ms = call.options.number("duration-filter")?.unwrap_or(-1);
+    // Only transactions that began longer ago than this are listed. The default of -1 lets all of them pass.
+    let min_age_ms = call.options.number("duration-filter")?.unwrap_or(-1);
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
     ids.retain(|id| call.may(AdminApi::DescribeTransactions, id));
     // The ids are listed coordinator by coordinator, each in the order of a Java `HashMap`.
     names_by_hash(&mut ids);
     sort_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
     let line = |id: &String| {
-        let (coordinator, state) = find(call, id).filter(|(_, state)| now - millis(state.started_us) > longer_ms)?;
+        let (coordinator, state) = find(call, id).filter(|(_, state)| now - millis(state.started_us) > min_age_ms)?;
         Some(row(&[id, &coordinator, &state.producer_id, &state.state.name()]))
     };
     let rows: Vec<_> = ids.iter().filter(|id| pattern.is_match(id)).filter_map(line).collect();
@@ -141,6 +144,7 @@ fn or_none(value: Option<impl ToString>) -> String {
     value.map_or("None".to_owned(), |value| value.to_string())
 }
 
+/// Runs `describe`: prints the coordinator's state of one transactional id.
 fn describe(call: &Call) -> Outcome {
     let id = call.options.text("transactional-id")?;
     let what = format!("describe transaction state of transactional-id `{id}`");
@@ -151,6 +155,7 @@ fn describe(call: &Call) -> Outcome {
             format!("DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found");
         return fail_to(&what, &why);
     };
+    // In the state `Empty`, no transaction has begun.
     let started = (state.state != TransactionState::Empty).then(|| millis(state.started_us));
     let start = or_none(started);
     let lasted = or_none(started.map(|at| millis(call.world().now()) - at));
@@ -201,9 +206,11 @@ fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId
     let broker = call.options.number("broker-id")?.map(|id| call.registered(id));
     let replica = match (call.state(partition), broker) {
         (Some(_), None) => Some(call.leader(partition)?),
-        (state, broker) => state
-            .zip(broker.flatten())
-            .and_then(|((id, _), broker)| call.world().running_broker(broker)?.replica(id)),
+        (Some((id, _)), Some(Some(broker))) => {
+            let running = call.world().running_broker(broker);
+            running.and_then(|running| running.replica(id))
+        }
+        (None, _) | (_, Some(None)) => None,
     };
     let missing = || {
         JavaException::failed(&format!(
@@ -223,6 +230,8 @@ fn coordinator_epoch(state: &ProducerState) -> i64 {
     state.coordinator_epoch.map_or(-1, i64::from)
 }
 
+/// Runs `describe-producers`: prints the state that a partition keeps for each producer. The sequence is -1 if it keeps
+/// no batch of that producer.
 fn describe_producers(call: &Call) -> Outcome {
     let line = |(id, state): &(ProducerId, ProducerState)| {
         let sequence = state.last().map_or(-1, |last| i64::from(last.last_sequence));
@@ -242,6 +251,8 @@ fn describe_producers(call: &Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `abort`: writes an abort marker to one partition. The transaction is named by its start offset, or by its
+/// producer id and both epochs.
 fn abort(call: &mut Call) -> Outcome {
     let partition = given_partition(call)?;
     let start_offset = call.options.number("start-offset")?;
@@ -262,6 +273,7 @@ fn abort(call: &mut Call) -> Outcome {
     let producers = producers(call, &partition)?;
     let start = match start_offset {
         Some(start) => {
+            // `open_from` is the first offset of a producer's open transaction.
             let starts_there = |state: &ProducerState| state.open_from.map(u64::cast_signed) == Some(start);
             if !producers.iter().any(|(_, state)| starts_there(state)) {
                 return fail(&format!(
@@ -321,6 +333,7 @@ fn find_hanging(call: &Call) -> Outcome {
         return fail_to("describe 1 topics", "This server does not host this topic-partition.");
     }
 
+    // The real tool's default is 15 minutes. A transaction whose producer has written since then is not reported.
     let max_timeout_minutes = call.options.number("max-transaction-timeout")?.unwrap_or(15);
     let only_partition = call.options.number("partition")?;
     let mut rows = Vec::new();
@@ -335,6 +348,7 @@ fn find_hanging(call: &Call) -> Outcome {
         let Some((id, state)) = call.state(&partition) else {
             continue;
         };
+        // `--broker-id` keeps only the partitions that have a replica on that broker.
         if broker.is_some_and(|broker| {
             call.registered(broker)
                 .is_none_or(|broker| !state.replicas.contains(&broker))

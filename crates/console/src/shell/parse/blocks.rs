@@ -62,16 +62,16 @@ fn split_at_keyword<'t>(text: &'t str, words: &[&str]) -> Option<(&'t str, &'t s
 fn if_program(text: &str) -> Result<Program, ShellParseError> {
     let wrong = ShellParseError::Invalid("Write if COMMAND; then COMMANDS; else COMMANDS; fi.");
     let (condition, rest) = split_at_keyword(text, &["then"]).ok_or(wrong)?;
-    // The `;` makes an `if` right after `then` count as a keyword.
+    // A keyword is recognised only after a separator, so add one in case a nested `if` follows `then`.
     let rest = format!(";{}", &rest["then".len()..]);
-    let (chosen, other) = split_at_keyword(&rest, &["else", "elif"]).unwrap_or((&rest, ""));
+    let (then_part, other) = split_at_keyword(&rest, &["else", "elif"]).unwrap_or((&rest, ""));
     // An `elif` becomes a nested `if` in the `else` branch.
     let on_failure = match other.strip_prefix("elif") {
         Some(further) => Some(format!("if{further}fi")),
         None => other.strip_prefix("else").map(str::to_owned),
     };
     let branch = Branch {
-        on_success: Some(chosen.to_owned()),
+        on_success: Some(then_part.to_owned()),
         on_failure,
         again: None,
     };
@@ -80,7 +80,7 @@ fn if_program(text: &str) -> Result<Program, ShellParseError> {
 
 impl Parser<'_> {
     /// Consumes the text up to the `close` that matches an already consumed `open`, and returns it without that
-    /// `close`. `is_delimiter` recognises both delimiters.
+    /// `close`. `is_delimiter(before, rest, word)` says whether `open` or `close` stands between `before` and `rest`.
     fn balanced(
         &mut self,
         open: &str,
@@ -129,6 +129,8 @@ impl Parser<'_> {
         else {
             return Ok(None);
         };
+        // A `while` or `until` loop usually has a command as its condition. `while true`, `while read` and `for` are
+        // handled below.
         if kind != "for"
             && let Some(program) = self.loop_with_condition(kind == "while")?
         {
@@ -148,7 +150,10 @@ impl Parser<'_> {
                     "A loop can have 10,000 rounds. kafka-producer-perf-test sends more.",
                 ));
             }
-            ("for", [_, "in", values @ ..]) => Program::for_each(&head[..1], values.iter().copied(), &body),
+            ("for", [_, "in", values @ ..]) => {
+                let variable = &head[..1];
+                Program::for_each(variable, values.iter().copied(), &body)
+            }
             ("while", ["true" | ":"]) => Program::forever(&body),
             ("while", ["read", "-r", names @ ..] | ["read", names @ ..]) if !names.is_empty() => Program {
                 reads: names.iter().map(|name| (*name).to_owned()).collect(),
@@ -170,6 +175,7 @@ impl Parser<'_> {
         }
         self.skip(condition.chars().count() + "do".len());
         let body = self.until_keyword("do", "done")?;
+        // `while` runs its body if the condition succeeds, and `until` if it fails. Then the condition runs again.
         let branch = Branch {
             on_success: is_while.then(|| body.clone()),
             on_failure: (!is_while).then_some(body),
@@ -182,10 +188,12 @@ impl Parser<'_> {
     /// into words, and expands ranges. Returns an empty list if the header contains an operator.
     fn loop_head(&mut self) -> Result<Vec<String>, ShellParseError> {
         let mut words = Vec::new();
-        let mut is_plain = true;
+        let splits_variables = true;
+        let mut has_operator = false;
         let mut has_separator = false;
         loop {
             self.skip_spaces()?;
+            // `rest` is reversed, so its last character is the next one.
             let next = *self.rest.last().ok_or(ShellParseError::Incomplete)?;
             match next {
                 ';' | '\n' => {
@@ -193,13 +201,15 @@ impl Parser<'_> {
                     self.rest.pop();
                 }
                 '|' | '&' | '<' | '>' => {
-                    is_plain = false;
+                    has_operator = true;
                     self.rest.pop();
                 }
-                _ if has_separator && self.take_keyword("do") => return Ok(if is_plain { words } else { Vec::new() }),
-                // Besides `NAME in`, there are enough words for the caller to reject the loop, so drop the others.
-                _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(true)?,
-                _ => words.extend(self.read_words(true)?.into_iter().flat_map(expand_range)),
+                _ if has_separator && self.take_keyword("do") => {
+                    return Ok(if has_operator { Vec::new() } else { words });
+                }
+                // The caller rejects more than `MAX_NUMBERS` values after `NAME in`, so further words need not be kept.
+                _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(splits_variables)?,
+                _ => words.extend(self.read_words(splits_variables)?.into_iter().flat_map(expand_range)),
             }
         }
     }

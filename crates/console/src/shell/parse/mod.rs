@@ -75,6 +75,7 @@ pub(crate) fn first_pipeline(
     variables: &StringMap,
     outputs: Option<&[String]>,
 ) -> Result<(Vec<Stage>, ListOperator, String), ShellParseError> {
+    // The parser keeps the text in reverse, so that `pop` gives the next character.
     let mut parser = Parser {
         rest: text.chars().rev().collect(),
         variables,
@@ -83,6 +84,7 @@ pub(crate) fn first_pipeline(
         word: None,
         unset: Vec::new(),
     };
+    // A stage is one command of the pipeline, with its redirections.
     let mut stages = Vec::new();
     let mut stage = Stage::default();
     let list_operator = loop {
@@ -99,6 +101,7 @@ pub(crate) fn first_pipeline(
             // A line break after `|` continues the pipeline.
             Some("\n") if stage.is_empty() && !stages.is_empty() => {}
             Some(";" | "\n") => break ListOperator::Always,
+            // Skip a comment up to the end of its line.
             Some("#") => while parser.rest.pop_if(|next| *next != '\n').is_some() {},
             // PowerShell has an `&` before a path in quotes.
             Some("&") if stage.is_empty() => {}
@@ -112,13 +115,15 @@ pub(crate) fn first_pipeline(
             Some("<") => stage.from = Some(parser.one_word()?),
             Some("2>") if parser.take("&1") => stage.errors_to = Some("&1".to_owned()),
             Some("2>" | "2>>") => stage.errors_to = Some(parser.one_word()?),
+            // A redirection to standard error is accepted, but ignored.
             Some(">&2" | "1>&2") => {}
-            // The flag beside the file says whether to append.
+            // `stage.to` is the output file, and whether to append to it. `&>` also sends the errors there.
             Some("&>") => {
                 stage.to = Some((parser.one_word()?, false));
                 stage.errors_to = Some("&1".to_owned());
             }
             Some(arrow) => stage.to = Some((parser.one_word()?, arrow == ">>")),
+            // The text ends after a `|`.
             None if parser.rest.is_empty() && stage.is_empty() && !stages.is_empty() => {
                 return Err(ShellParseError::Incomplete);
             }
@@ -134,6 +139,7 @@ pub(crate) fn first_pipeline(
     };
 
     let rest: String = parser.rest.into_iter().rev().collect();
+    // `&&` and `||` need a command after them.
     if list_operator != ListOperator::Always && rest.trim().is_empty() {
         return Err(ShellParseError::Incomplete);
     }
@@ -177,6 +183,7 @@ impl Parser<'_> {
             let after = self.ahead().nth(1 + spaces);
             match after {
                 None => return Err(ShellParseError::Incomplete),
+                // Skip the mark, the spaces and the line break.
                 Some('\n') => self.skip(spaces + 2),
                 // A web page has joined the lines and left the backslash in.
                 Some(_) if mark == '\\' && spaces > 0 => self.skip(1),
@@ -210,6 +217,7 @@ impl Parser<'_> {
             .take_while(|next| !next.is_whitespace())
             .take(100)
             .collect();
+        // `NAME=VALUE` is an assignment only if nothing but `export` and other assignments come before it.
         let is_assignment = raw.contains('=') && stage.words.iter().all(|word| word.contains('=') || word == "export");
         // The value of an assignment is not split at spaces.
         let mut words = self.read_words(!is_assignment)?;
@@ -223,8 +231,9 @@ impl Parser<'_> {
         let option_prefix = ["--bootstrap-server=", "bootstrap.servers="]
             .into_iter()
             .find(|start| raw.starts_with(start));
+        let lacks_address = words.iter().all(|word| word.ends_with([':', '=']) || word.is_empty());
         if let Some(start) = option_prefix.or(follows_option.then_some(""))
-            && words.iter().all(|word| word.ends_with([':', '=']) || word.is_empty())
+            && lacks_address
             && let Some(name) = self.unset.drain(..).next()
         {
             words = vec![format!("{start}${name}:9092")];
@@ -243,6 +252,7 @@ impl Parser<'_> {
         let is_literal = matches!(self.rest.last(), Some('\'' | '"' | '\\'));
         let delimiter = self.one_word()?;
         let rest: String = self.ahead().collect();
+        // The command's line ends at the first line break that no backslash continues.
         let ends_line = |(line_end, _): &(usize, &str)| !rest[..*line_end].ends_with('\\');
         let (line_end, _) = rest
             .match_indices('\n')

@@ -70,6 +70,8 @@ impl Parser<'_> {
                     self.add("")?;
                 }
                 _ if quote.is_some_and(|(_, ends)| ends.contains(next)) => quote = None,
+                // A backslash escapes the next character, or joins two lines. In double quotes it stays, unless that
+                // character is special there.
                 (None | Some('"'), '\\') if has_escapes => match self.rest.pop().ok_or(ShellParseError::Incomplete)? {
                     '\n' => {}
                     kept if quote.is_some() && !"\"$\\`".contains(kept) => self.add(&format!("\\{kept}"))?,
@@ -97,6 +99,7 @@ impl Parser<'_> {
                         }
                     }
                 }
+                // Any other character is part of the word.
                 _ => self.add(next.encode_utf8(&mut [0; 4]))?,
             }
         }
@@ -146,6 +149,7 @@ impl Parser<'_> {
             return self.output_of(commands);
         }
         if mark == '%' {
+            // `%NAME%` is expanded only if the variable is set. Any other `%` is literal.
             let name: String = self.ahead().take_while(|next| is_in_name(*next)).collect();
             if let Some(value) = self.variables.get(&name)
                 && self.take(&format!("{name}%"))
@@ -154,6 +158,7 @@ impl Parser<'_> {
             }
             return Ok("%".to_owned());
         }
+        // The mark is `$`. It starts arithmetic, a command substitution or a variable.
         if self.take("((") {
             let expression = self.until_bracket()?;
             if let Some(value) = evaluate(&expression, self.variables)
@@ -200,6 +205,7 @@ impl Parser<'_> {
         } else if has_braces && !self.take("}") {
             return Err(ShellParseError::Invalid("A } is missing after the name of a variable."));
         }
+        // A `$` without a name is literal.
         if name.is_empty() {
             return Ok("$".to_owned());
         }

@@ -48,6 +48,7 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
+/// Runs `kafka-acls`: lists, adds or removes the ACLs of the resource patterns that the options name.
 fn run(call: &mut Call) -> Outcome {
     let action = check(call)?;
     let patterns = patterns(call, action)?;
@@ -132,12 +133,15 @@ fn lines(acls: &[Acl]) -> String {
     joined(acls.iter().map(|acl| format!("\t{}\n", entry(acl))), "")
 }
 
+/// Prints the ACLs that match one of `patterns`, or all ACLs if there is no pattern. They are grouped by resource, and
+/// with `--principal` first by principal.
 fn list(call: &Call, patterns: &[ResourcePatternFilter]) -> Outcome {
     let principals = principals(call, "principal")?;
     call.need_permission(AdminApi::DescribeAcls, "")?;
     let mut acls = call.world().authorizer().acls.to_vec();
     acls.retain(|acl| patterns.is_empty() || patterns.iter().any(|pattern| pattern.selects(acl)));
     let print_by_resource = |mut acls: Vec<Acl>| {
+        // Each turn takes out the ACLs that have the same resource as the first one that is left.
         while let Some(pattern) = acls.first().map(ResourcePatternFilter::of) {
             let of_resource: Vec<Acl> = acls.extract_if(.., |acl| pattern.selects(acl)).collect();
             call.out(&format!(
@@ -174,6 +178,7 @@ fn add(call: &mut Call, pattern: &ResourcePatternFilter, mut acls: Vec<Acl>) -> 
         return Ok(());
     }
     call.out(&format!("Adding ACLs for resource `{pattern}`: \n {}", lines(&acls)));
+    // Only a lone `*` is a wildcard. In `orders*` it is an ordinary character.
     if pattern.name.len() > 1 && pattern.name.ends_with('*') {
         call.note("A * after a name is no pattern. Leave it out, and add --resource-pattern-type prefixed.");
     }
@@ -183,6 +188,7 @@ fn add(call: &mut Call, pattern: &ResourcePatternFilter, mut acls: Vec<Acl>) -> 
 
 /// Removes the ACLs that match `pattern` and one of `entries`. If `entries` is empty, removes all that match `pattern`.
 fn remove(call: &mut Call, pattern: &ResourcePatternFilter, entries: &[Acl]) -> Outcome {
+    // The real tool asks for confirmation. Here the answer can only come through a pipe.
     if !call.options.has("force") {
         let what = match entries {
             [] => "delete all ACLs for".to_owned(),
@@ -196,6 +202,7 @@ fn remove(call: &mut Call, pattern: &ResourcePatternFilter, entries: &[Acl]) -> 
         }
     }
     let mut acls = call.world().authorizer().acls.to_vec();
+    // `entry` is an ACL without its resource: the principal, host, operation and permission type.
     acls.retain(|acl| {
         pattern.selects(acl) && (entries.is_empty() || entries.iter().any(|one| entry(one) == entry(acl)))
     });

@@ -101,8 +101,10 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<ResourcePattern
     for resource_type in ResourceType::ALL {
         let mut names = trimmed(call, resource_type.option());
         let mut kind = kind;
-        // `--cluster` and `--idempotent` take no name: the cluster has a fixed, literal one.
-        let has_cluster = call.options.has("idempotent") || call.options.has("cluster") && kind == PatternType::Literal;
+        // `--cluster` and `--idempotent` take no name: the cluster has a fixed, literal one. As in `AclCommand`,
+        // `--cluster` is ignored with another pattern type, but `--idempotent` is not.
+        let has_cluster =
+            call.options.has("idempotent") || (call.options.has("cluster") && kind == PatternType::Literal);
         if resource_type == ResourceType::Cluster && has_cluster {
             names = vec![Acl::CLUSTER.to_owned()];
             kind = PatternType::Literal;
@@ -132,6 +134,7 @@ fn operations(call: &Call, resource_type: ResourceType) -> Vec<String> {
         let given = if call.options.has("operation") { &given } else { "all" };
         return sorted(given.split(' ').map(str::to_owned).collect());
     }
+    // Each option, with a resource type and the operations that it grants on that type.
     let roles = [
         ("producer", ResourceType::Topic, "write describe create"),
         ("producer", ResourceType::TransactionalId, "write describe"),
@@ -157,7 +160,7 @@ pub(super) fn entries(call: &Call, pattern: &ResourcePatternFilter) -> Outcome<V
         name,
         kind,
     } = pattern;
-    let valid = || resource_type.operations().iter().chain(&[AclOperation::All]);
+    let valid_operations = || resource_type.operations().iter().chain(&[AclOperation::All]);
     let mut acls = Vec::new();
     for side in ["allow", "deny"] {
         let mut hosts = trimmed(call, &format!("{side}-host"));
@@ -166,11 +169,11 @@ pub(super) fn entries(call: &Call, pattern: &ResourcePatternFilter) -> Outcome<V
         }
         for principal in principals(call, &format!("{side}-principal"))? {
             for wanted in operations(call, *resource_type) {
-                let Some(operation) = valid().find(|one| one.name().eq_ignore_ascii_case(&wanted)) else {
+                let Some(operation) = valid_operations().find(|one| one.name().eq_ignore_ascii_case(&wanted)) else {
                     return usage(&format!(
                         "ResourceType {} only supports operations [{}]",
                         constant(resource_type.name()),
-                        joined(valid().map(|one| constant(one.name())), ", ")
+                        joined(valid_operations().map(|one| constant(one.name())), ", ")
                     ));
                 };
                 acls.extend(hosts.iter().map(|host| Acl {
@@ -178,6 +181,7 @@ pub(super) fn entries(call: &Call, pattern: &ResourcePatternFilter) -> Outcome<V
                     is_prefixed: *kind == PatternType::Prefixed,
                     is_deny: side == "deny",
                     host: (**host).into(),
+                    // This supplies the operation and the resource. The empty user is replaced above.
                     ..Acl::allow("", *operation, *resource_type, name)
                 }));
             }

@@ -15,6 +15,8 @@ use partitura_engine::wire::{
 };
 use partitura_format::joined;
 
+/// Runs `--alter`: validates the changes, applies them, and prints the confirmation. `entities` has one entity, or a
+/// user and then a client.
 pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;
     call.connect()?;
@@ -30,10 +32,12 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let api = if has_password {
         AdminApi::AlterUserScramCredentials
     } else {
-        // The API that alters the configs, not the one that describes them.
-        AdminApi::for_configs(&resource).1
+        let (_describe_api, alter_api, _name) = AdminApi::for_configs(&resource);
+        alter_api
     };
     call.need_permission(api, name)?;
+
+    // Run the checks that depend on the entity type.
     match &*entity.kind {
         "topics" if call.partitions(name).is_empty() => {
             return Err(JavaException::api(
@@ -59,7 +63,9 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         _ if entity.has_quotas() => quotas::check_deleted(call, &resource, &changes)?,
         _ => {}
     }
-    if first_duplicate(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some() && !entity.has_quotas() {
+    // Quotas and credentials are changed by other requests, to which this error does not belong.
+    let has_duplicate = first_duplicate(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some();
+    if has_duplicate && !entity.has_quotas() {
         return Err(
             JavaException::api("InvalidRequest", "Error due to duplicate config keys")
                 .in_future()
@@ -85,15 +91,15 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     }
 
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
-    // Given both a user and a client, the tool reports the first `--entity-type`. With the shorthand options it prefers
-    // a named entity.
+
+    // The confirmation names one entity. Given both a user and a client, that is the one of the first `--entity-type`.
+    // With the shorthand options it is the last one that is not a default, whose name would be empty.
     let first_type = call.options.values("entity-type").into_iter().next();
-    // `false` sorts first, so this is the last entity for which the condition does not hold.
-    let reported = entities.iter().rev().min_by_key(|candidate| match &first_type {
-        Some(kind) => candidate.kind != *kind,
-        None => candidate.name.as_deref() == Some(""),
+    let preferred = entities.iter().rfind(|candidate| match &first_type {
+        Some(kind) => candidate.kind == *kind,
+        None => candidate.name.as_deref() != Some(""),
     });
-    let reported = reported.unwrap_or(entity);
+    let reported = preferred.or(entities.last()).unwrap_or(entity);
     call.out(&match reported.name.as_deref().unwrap_or_default() {
         "" => format!(
             "Completed updating default config for {} in the cluster.",
@@ -139,9 +145,10 @@ pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Field
         call.note("The security of a listener is fixed here. No secret is stored, and none is in the link.");
     }
     let entries = changes.config_entries(resource);
-    let kept =
+    // A deletion, which has no value, needs no hint. Security configs have had theirs above.
+    let only_stored =
         World::configs_not_simulated(&entries).filter(|entry| entry.value.is_some() && !is_for_security(&entry.name));
-    let names = joined(kept.map(|entry| &*entry.name), ", ");
+    let names = joined(only_stored.map(|entry| &*entry.name), ", ");
     if !names.is_empty() {
         call.note(&format!(
             "The cluster stores this, but the simulation does not follow it: {names}."
@@ -167,7 +174,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
     let mut is_in_list = false;
     // A comma inside `[…]` belongs to the value.
     let ends_config = |next: char| {
-        is_in_list = next == '[' || is_in_list && next != ']';
+        is_in_list = next == '[' || (is_in_list && next != ']');
         next == ',' && !is_in_list
     };
     for config in added.split(ends_config).filter(|config| !config.is_empty()) {
@@ -197,6 +204,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, JavaException> 
     let definition = ConfigDefinition::of_groups()
         .find(|definition| definition.name == name)
         .ok_or_else(unknown)?;
+    // The definition lists only fixed words, so it would refuse a valid `by_duration:PT1H`.
     if name == Setting::SHARE_AUTO_OFFSET_RESET.name
         && value
             .strip_prefix("by_duration:")
@@ -248,19 +256,21 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         );
     }
     listeners::check_level(id, changes)?;
+    // A thread pool can at most be doubled or halved in one change. Other configs, and unchanged ones, pass this check.
     for config in broker_configs(call, id) {
         let wanted = changes.get(&config.name).unwrap_or_default();
         wire::check_thread_count(&config.name, wanted, &config.value)
             .map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
     }
 
+    // Eligible leader replicas (KIP-966) restrict how `min.insync.replicas` can be changed.
     let has_elr = call.world().features().has(Feature::EligibleLeaders);
     let min_isr_change = changes
         .iter()
         .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name);
     if has_elr && let Some((_, value)) = min_isr_change {
-        check_min_isr_with_elr(id, value.is_none())
-            .map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
+        let is_removed = value.is_none();
+        check_min_isr_with_elr(id, is_removed).map_err(|refusal| JavaException::from_refusal(refusal).in_future())?;
     }
     Ok(())
 }

@@ -9,6 +9,8 @@ use crate::tools::groups::group_names;
 use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 
+/// Runs `--describe`: prints the configs of the named entity, or of all entities of its type. Without `--all`, only the
+/// dynamic configs are printed. Only quotas can have a second entity.
 pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let entity = &entities[0];
     if entity.has_quotas() {
@@ -21,6 +23,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         .all()
         .iter()
         .filter_map(|entry| entry.resource.strip_prefix("groups/"));
+    // All entities of this type, and the source that marks a config as set on the entity itself.
     let (mut names, dynamic_source) = match &*entity.kind {
         "topics" => (call.topics(), "DYNAMIC_TOPIC_CONFIG"),
         "groups" => (
@@ -57,8 +60,8 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let kind = entity.singular();
     if let Some(name) = &entity.name {
         // A user who may not list the configs of groups does not learn which exist.
-        let is_unsure = kind == "group" && !call.may(AdminApi::DescribeClusterConfigs, "");
-        if !names.contains(name) && !is_all && !is_unsure {
+        let is_existence_hidden = kind == "group" && !call.may(AdminApi::DescribeClusterConfigs, "");
+        if !names.contains(name) && !is_all && !is_existence_hidden {
             call.out(&format!(
                 "The {kind} '{name}' doesn't exist and doesn't have dynamic config."
             ));
@@ -83,6 +86,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
             "group" => group_configs(call, name),
             _ => broker_configs(call, name),
         };
+        // The defaults of all brokers have a source of their own, and `--all` adds nothing to them.
         configs.retain(|config| match name.is_empty() {
             true => config.source() == "DYNAMIC_DEFAULT_BROKER_CONFIG",
             false => is_all || config.source() == dynamic_source,

@@ -93,6 +93,7 @@ pub(super) fn value_to_store(name: &str, value: &str) -> Result<String, JavaExce
 /// Rejects configs that lack a required listener prefix or broker id (`DynamicBrokerConfig.validateConfigs`). `id` is
 /// empty for the cluster-wide default.
 pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), JavaException> {
+    // Lists the configs that are being set and whose name is wrong; `None` if there are none.
     let names_where = |is_wrong: fn(&str) -> bool| {
         let wrong = changes.iter().filter(|(name, value)| value.is_some() && is_wrong(name));
         let names = joined(wrong.map(|(name, _)| name), ", ");
@@ -104,6 +105,7 @@ pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), JavaExceptio
             .any(|start| name.starts_with(start))
     });
     let needs_id = names_where(|name| {
+        // Only these configs of a listener can be set for the whole cluster (`ClusterLevelListenerConfigs`).
         let is_of_cluster = |base| {
             matches!(
                 base,
@@ -135,11 +137,13 @@ pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
         "DYNAMIC_BROKER_CONFIG"
     };
     let config = |(name, value): (&str, &str)| {
+        // `after_listener` is `None` for a name without the prefix `listener.name.NAME.`.
         if !is_for_security(name) && after_listener(name).is_none() {
             return None;
         }
         let definition = definition(name)?;
         let value = if is_sensitive(name) { "null" } else { value }.to_owned();
+        // A synonym is a source, a name and a value. Only the configs of a single broker also list the default.
         let mut synonyms = vec![(source, name.to_owned(), value.clone())];
         if !definition.default.is_empty() && !id.is_empty() {
             synonyms.push((

@@ -125,6 +125,7 @@ fn run(call: &mut Call) -> Outcome {
 /// Parses and validates the entity options (`ConfigCommandOptions.checkArgs`). In the result, a user comes before a
 /// client.
 fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
+    // An entity is given as `--entity-type topics --entity-name orders`, or by a shorthand such as `--topic orders`.
     let mut kinds = Vec::new();
     let mut names = Vec::new();
     let mut shorthands = Vec::new();
@@ -174,6 +175,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         .map(|(kind, name)| Entity { kind, name })
         .chain(shorthands)
         .collect();
+    // `false` sorts first, so a user moves to the front.
     sort_by_key(&mut entities, |entity| entity.kind != "users");
     match &entities[..] {
         [] => return illegal("At least one entity type must be specified"),
@@ -185,6 +187,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         return illegal("Either --bootstrap-server or --bootstrap-controller must be specified.");
     }
 
+    // Validate the name. `Some("")` is the default entity, and `None` means that no name was given.
     let Entity { kind, name } = &entities[0];
     match name.as_deref() {
         Some(id) if kind.starts_with("broker") && !id.is_empty() && id.parse::<i32>().is_err() => illegal(&format!(

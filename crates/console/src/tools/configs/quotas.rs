@@ -30,6 +30,7 @@ fn refused<T>(exception: &str, message: &str) -> Outcome<T> {
 
 /// Checks that the changed configs exist for this entity type, and that SCRAM credentials are changed on their own.
 pub(super) fn check_names(entities: &[Entity], changes: &Fields) -> Outcome {
+    // Given a user and a client, the client comes last. Its rules apply, so the pair can have no credentials.
     let kind = &*entities[entities.len() - 1].kind;
     let what = match kind {
         "users" => "quota and SCRAM credential",
@@ -48,6 +49,7 @@ pub(super) fn check_names(entities: &[Entity], changes: &Fields) -> Outcome {
             ));
         }
     }
+    // A credential must be the only change, and needs a named user. The empty name is the default user.
     match changes.iter().filter(|(name, _)| name.starts_with("SCRAM")).count() {
         0 => Ok(()),
         credentials if credentials < changes.0.len() => illegal(
@@ -106,6 +108,7 @@ pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<Strin
         Some((few @ ..4_096, _)) => illegal(&format!(
             "Iterations {few} is less than the minimum 4096 required for {mechanism}"
         )),
+        // The controller allows at most 16,384 (`ScramControlManager`).
         Some((16_385.., _)) => refused("UnacceptableCredential", "Too many iterations"),
         Some((4_096, password)) => Ok(password_hash(password)),
         Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", password_hash(password))),
@@ -139,12 +142,13 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     // Java computes 31 plus the hash of a map from type to name, which is the sum of `key ^ value` over its entries.
     let mut hash = 31_i32;
     for (part, entity) in parts.chunks(2).zip(wanted) {
+        let entity_type = part[0];
         let name = unescape_entity_name(part[1]);
-        let is_wanted = part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name);
+        let is_wanted = entity_type == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name);
         if !is_wanted {
             return None;
         }
-        let kind = match part[0] {
+        let kind = match entity_type {
             "users" => "user-principal",
             "clients" => "client-id",
             _ => "ip",
@@ -176,7 +180,8 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
         _ => format!("{name}=iterations=4096"),
     };
     let mut values: Vec<String> = stored.map(format_entry).collect();
-    // The scenario's quotas apply to every client until they are changed.
+    // The scenario's quotas are not stored as configs. They show as those of the default client (`ALL_IDS`), unless a
+    // config replaces them. A rate of 0 means no quota.
     let scenario_quotas = [
         ("consumer_byte_rate", setup.consumer_byte_rate),
         ("producer_byte_rate", setup.producer_byte_rate),
@@ -190,6 +195,7 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
             }
         }
     }
+    // `QUOTAS` has the order in which the real tool prints them.
     sort_by_key(&mut values, |value| {
         QUOTAS.iter().position(|name| value.starts_with(name))
     });
@@ -200,6 +206,7 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
 /// iteration order of the real tool's `HashMap`.
 pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let all = call.image().configs.all().iter().map(|entry| &*entry.resource);
+    // The default client (`ALL_IDS`) can have the scenario's quotas without having any config.
     let resources = sorted(all.chain([ALL_IDS]).collect());
     let print = |what: &str, is_scram: bool| {
         let line = |resource: &&str| {
@@ -208,6 +215,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
             if values.is_empty() {
                 return None;
             }
+            // The real tool's map of credentials has the user's name as its key, and its map of quotas the entity.
             let hash = if is_scram {
                 java_hash(resource.trim_start_matches("users/"))
             } else {
@@ -217,8 +225,8 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         };
         let mut lines: Vec<_> = resources.iter().filter_map(line).collect();
         let count = lines.len();
-        // The real tool copies the broker's map of quotas into one that is just large enough, which affects their
-        // order.
+        // The real tool copies the broker's map of quotas, which has at least 16 buckets, into one that is just large
+        // enough. So the bucket in the copy decides the order, and the bucket in the original breaks ties.
         let min_buckets = if is_scram { 16 } else { 1 };
         sort_by_key(&mut lines, |(hash, _)| {
             [min_buckets, 16].map(|min_buckets| bucket(*hash, count, min_buckets))
@@ -226,11 +234,13 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         lines.iter().for_each(|(_, line)| call.out(line));
     };
     call.need_permission(AdminApi::DescribeClusterConfigs, "")?;
-    print("Quota", false);
+    let is_scram = false;
+    print("Quota", is_scram);
     // The default user, whose name is empty, cannot have credentials.
     if matches!(entities, [user] if user.kind == "users" && user.name.as_deref() != Some("")) {
         call.need_permission(AdminApi::DescribeUserScramCredentials, "")?;
-        print("SCRAM credential", true);
+        let is_scram = true;
+        print("SCRAM credential", is_scram);
     }
     Ok(())
 }

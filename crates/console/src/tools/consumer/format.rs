@@ -76,6 +76,7 @@ impl FormattedRecord {
             return formatted;
         };
 
+        // `None` leaves out the config overrides of a single broker.
         let log = partition
             .and_then(|id| call.image().topics.get(&id.topic))
             .map(|topic| call.image().configs.log_config(topic, None));
@@ -91,6 +92,7 @@ impl FormattedRecord {
             .value
             .and_then(|value| dictionary.headers(value))
             .unwrap_or_default();
+        // A dead letter has headers of its own instead. Those of a retry topic come last.
         formatted.headers = match batch.dead_letter_headers().get(index) {
             Some(headers) => headers.entries().map(|(name, value)| format!("{name}:{value}")).into(),
             None => typed_headers.lines().map(str::to_owned).collect(),
@@ -104,6 +106,7 @@ impl FormattedRecord {
         );
 
         formatted.key = record.key.map(|key| dictionary.key_text(key).to_string());
+        // A generated record has only a size, so its subject and its sequence number stand in for the value.
         formatted.is_made_up = record.value.is_none();
         formatted.value = match record.value {
             None => Some(format!("{} #{}", dictionary.key_text(record.subject), record.sequence)),
@@ -173,6 +176,8 @@ pub(super) struct Formatter {
 }
 
 impl Formatter {
+    /// Creates the formatter that `--formatter` names. `properties` are those of the formatter, such as `print.key`,
+    /// and the options `--key-deserializer` and `--value-deserializer` override them.
     pub(super) fn new(call: &Call, mut properties: Fields) -> Outcome<Self> {
         let class = call
             .options
@@ -198,6 +203,8 @@ impl Formatter {
         })
     }
 
+    /// Prints a record as the chosen formatter does. The default one prints the parts that its `print.*` properties
+    /// turn on. Fails if a deserializer rejects the key or the value.
     pub(super) fn print(&mut self, call: &Call, record: &FormattedRecord) -> Result<(), JavaException> {
         match &*self.kind {
             "NoOp" => return Ok(()),
@@ -235,7 +242,9 @@ impl Formatter {
             .collect();
         for (part, text) in [("key", &record.key), ("value", &record.value)] {
             // Only the value is printed by default.
-            if prints(part) || part == "value" && self.properties.get("print.value").is_none() {
+            let is_on_by_default = part == "value" && self.properties.get("print.value").is_none();
+            if prints(part) || is_on_by_default {
+                // The name of the deserializer's class, without its package.
                 let class = setting(&format!("{part}.deserializer"), "")
                     .rsplit('.')
                     .next()
@@ -266,6 +275,7 @@ fn deserialized(text: &str, class: &str) -> Result<String, JavaException> {
             &format!("Size of data received by {class} is not {size}"),
         ));
     }
+    // The bytes are big-endian. The cast through `i32` gives an integer its sign.
     let number = text.bytes().fold(0i64, |number, byte| number << 8 | i64::from(byte));
     Ok((if size == 4 { i64::from(number as i32) } else { number }).to_string())
 }

@@ -51,6 +51,8 @@ pub(super) static TOOL: Tool = Tool {
 
 const LOGGER: &str = "tools.consumer.ConsoleConsumer";
 
+/// Runs `kafka-console-consumer`: checks the options and the access. `Stop::Runs` is no failure: it hands the terminal
+/// the job that prints the records.
 fn run(call: &mut Call) -> Outcome {
     if call.options.among("topic include").len() != 1 {
         return usage("Exactly one of the following arguments is required: [topic], [include]");
@@ -106,12 +108,14 @@ fn run(call: &mut Call) -> Outcome {
         .options
         .number("max-messages")
         .inspect_err(|_| call.err("Processed a total of 0 messages"))?;
+    // A negative number means no limit. The same goes for the timeout.
     if let Some(max_messages @ 0..) = max_messages {
         fields.set("max.messages", &max_messages);
     }
     fields.0.extend(position.0);
     let timeout_ms = call.options.number("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
 
+    // The inner error is what the first `poll()` throws. The real tool logs it, and still exits with status 0.
     if let Err(thrown) = subscribe(call, (&client, &group), &given, &mut fields)? {
         reading::log_end(call, &thrown.to_string());
         call.note(reading::STATUS_MISLEADS);
@@ -149,9 +153,11 @@ pub(super) fn subscribe(
         let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
         call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
     };
+    // A consumer with `--partition` joins no group, so it needs no permission for one.
     if fields.get("partition").is_none() && !call.has_permission(AclOperation::Read, ResourceType::Group, group) {
         let thrown = JavaException::from_error(ErrorCode::GroupAuthorizationFailed);
-        // Without the Describe permission, the consumer cannot even find its coordinator.
+        // Only the classic protocol has a JoinGroup. Without the Describe permission, the consumer does not get that
+        // far, because it cannot find its coordinator.
         if call.may(AdminApi::DescribeGroups, group) && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
             log_join(&thrown);
         }
@@ -177,17 +183,18 @@ pub(super) fn subscribe(
 /// Returns the exception with which the coordinator would reject the first JoinGroup, if any.
 fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<JavaException> {
     let groups = &call.world().setup().broker.groups;
-    let allowed = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
+    let allowed_timeouts_ms = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
     // A consumer with `--partition` joins no group.
     if fields.get("partition").is_some() {
         None
     } else if fields
         .number(Setting::SESSION_TIMEOUT_MS)
-        .is_some_and(|ms| !allowed.contains(&ms))
+        .is_some_and(|ms| !allowed_timeouts_ms.contains(&ms))
     {
         let message = "The session timeout is not within the range allowed by the broker (as configured by group.min.session.timeout.ms and group.max.session.timeout.ms).";
         Some(JavaException::api("InvalidSessionTimeout", message))
     } else {
+        // A consumer cannot join under the name of a share group.
         let message = "The group member's supported protocols are incompatible with those of existing members or first group member tried to join with empty protocol type or empty protocol list.";
         call.world()
             .is_share_group(group)
@@ -251,6 +258,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         properties.set(Setting::ISOLATION_LEVEL, &level);
     }
 
+    // Convert the protocol and the assignor to the spelling of the simulated consumer.
     for (name, value) in &mut properties.0 {
         let is_protocol = name == Setting::GROUP_PROTOCOL.name;
         match value.as_deref().unwrap_or_default() {
@@ -299,6 +307,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
             if properties.get(Setting::ENABLE_AUTO_COMMIT).is_none() {
                 properties.set(Setting::ENABLE_AUTO_COMMIT, &false);
             }
+            // The id depends only on the seed and on the number of consumers, so each new consumer draws its own.
             let mut random = Random::named(
                 call.world().setup().seed,
                 &format!("console {}", call.world().consumer_count()),

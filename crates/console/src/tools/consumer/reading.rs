@@ -35,15 +35,17 @@ pub(super) struct ConsoleReader {
     consumer: Option<u8>,
     /// The number of consumed records handled so far.
     count: u64,
-    last_us: Micros,
+    last_record_us: Micros,
     events_before: EventId,
     skips_errors: bool,
-    has_explained: bool,
+    is_hint_done: bool,
     /// The result with which the tool exits once its consumer has closed. `None` until the tool starts to stop.
     end: Option<Stop>,
 }
 
 impl ConsoleReader {
+    /// Creates the job. `fields` are the arguments of the admin call that opens the simulated consumer, once its topic
+    /// exists. The job ends after `timeout_ms` without a record.
     pub(super) fn new(
         call: &Call,
         group: String,
@@ -58,10 +60,10 @@ impl ConsoleReader {
             timeout_us: timeout_ms.map(|ms| ms.saturating_mul(1_000)),
             consumer: None,
             count: 0,
-            last_us: call.world().now(),
+            last_record_us: call.world().now(),
             skips_errors: call.options.has("skip-message-on-error"),
             events_before: call.world().trace().count(),
-            has_explained: false,
+            is_hint_done: false,
             end: None,
         }
     }
@@ -80,8 +82,9 @@ impl ConsoleReader {
         Ok(())
     }
 
-    /// Prints the records that the simulated consumer has read since the last call. It keeps only the latest ones, in
-    /// parts that each know how many records came `before` them, so a gap means that some were missed.
+    /// Prints the records that the simulated consumer has read since the last call. `self.count` counts those that are
+    /// handled. The consumer keeps only its latest records, in parts. `part.before` is the number of records before a
+    /// part, so a gap means that some were missed.
     fn print_new_records(&mut self, call: &Call) -> Result<(), JavaException> {
         let world = call.world();
         let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
@@ -111,9 +114,9 @@ impl ConsoleReader {
             }
         }
         if self.count > count_before {
-            self.last_us = world.now();
+            self.last_record_us = world.now();
             // A consumer that has printed records needs no hint about `--from-beginning`.
-            self.has_explained = true;
+            self.is_hint_done = true;
         }
         Ok(())
     }
@@ -146,13 +149,15 @@ impl ConsoleReader {
 
     fn explain(&mut self, call: &Call) {
         let is_latest = self.fields.get(Setting::AUTO_OFFSET_RESET).is_none() && self.fields.get("offset").is_none();
-        if !std::mem::replace(&mut self.has_explained, true) && is_latest {
+        if !std::mem::replace(&mut self.is_hint_done, true) && is_latest {
             call.note("This consumer prints only new records. --from-beginning also prints those that are there.");
         }
     }
 }
 
 impl Job for ConsoleReader {
+    /// Prints the new records. Returns `Ok` while the tool goes on, and the way in which it ends once its consumer has
+    /// closed.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         // `end` is set once the tool starts to stop. It exits only when its consumer has closed.
         if self.end.is_none() {
@@ -160,7 +165,7 @@ impl Job for ConsoleReader {
                 self.start(call)?;
             }
             let printed = self.print_new_records(call);
-            let quiet_us = call.world().now().saturating_sub(self.last_us);
+            let quiet_us = call.world().now().saturating_sub(self.last_record_us);
             match printed {
                 Err(thrown) => self.stop(call, thrown.into()),
                 Ok(()) if self.timeout_us.is_some_and(|timeout| quiet_us >= timeout) => {
@@ -183,6 +188,7 @@ impl Job for ConsoleReader {
             return Ok(());
         }
 
+        // The consumer has ended by itself. One cause is a partition with neither an offset nor a reset policy.
         if self.end.is_none()
             && let Some(partition) = self.without_offset(call)
         {
@@ -196,7 +202,7 @@ impl Job for ConsoleReader {
         }
         let total = self.count;
         call.err(&format!("Processed a total of {total} messages"));
-        let has_all = self
+        let has_reached_max = self
             .fields
             .number("max.messages")
             .is_some_and(|max_messages| total >= max_messages);
@@ -204,7 +210,7 @@ impl Job for ConsoleReader {
         Err(self
             .end
             .take()
-            .unwrap_or_else(|| if has_all { Stop::Exit(0) } else { ended() }))
+            .unwrap_or_else(|| if has_reached_max { Stop::Exit(0) } else { ended() }))
     }
 
     /// The second Ctrl-C does not wait until the consumer has left its group.

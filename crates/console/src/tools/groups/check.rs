@@ -14,14 +14,14 @@ pub(super) const SCENARIOS: &str =
 pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
     let options = &call.options;
     // Each option is available only with one of the actions beside it. Lists of options are separated by spaces.
-    let unavailable = [
+    let needed_actions = [
         ("members", "describe"),
         ("offsets", "describe"),
         ("verbose", "describe"),
         ("state", "describe list"),
         ("type", "list"),
     ];
-    let unavailable = unavailable
+    let unavailable = needed_actions
         .iter()
         .filter(|(name, with)| options.has(name) && options.among(with).is_empty());
     let unavailable = joined(unavailable.map(|(name, _)| name), ", ");
@@ -35,12 +35,15 @@ pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
     if !options.has("validate-regex") {
         options.require("bootstrap-server")?;
     }
+
+    // The actions as the error message lists them. The tool for share groups has no `--validate-regex`.
     let listed = "--list, --describe, --delete, --reset-offsets, --delete-offsets, --validate-regex";
     let listed = if kind == GroupKind::Share {
         listed.replace(", --validate-regex", ".")
     } else {
         listed.to_owned()
     };
+    // For a share group, `check_share` has this check with a message of its own.
     if kind == GroupKind::Consumer && options.has("describe") && options.among("group all-groups").is_empty() {
         return usage("Option [describe] takes one of these options: [group], [all-groups]");
     }
@@ -48,6 +51,7 @@ pub(super) fn check(call: &Call, kind: GroupKind) -> Outcome<&'static str> {
         "list describe delete reset-offsets delete-offsets validate-regex",
         &listed,
     )?;
+    // `among` returns those of the two options that were given: both, one or none.
     match (action, &options.among("dry-run execute")[..]) {
         ("reset-offsets", [_, _]) => return usage("Option [reset-offsets] only accepts one of [execute] and [dry-run]"),
         ("reset-offsets", []) if kind == GroupKind::Share => return usage("Option [reset-offsets] takes the option: [execute] or [dry-run]"),

@@ -15,6 +15,7 @@ use partitura_engine::wire::AdminApi;
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
+/// Runs `--delete`: deletes those of the groups that are empty, and prints why each of the others has failed.
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: GroupKind) -> Outcome {
     // The real tool reports the groups in the order of a Java `HashMap`.
     names_by_hash(&mut names);
@@ -62,7 +63,10 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Group
     Ok(())
 }
 
+/// Runs `--delete-offsets`: deletes the committed offsets of the group `name` for each `--topic`, and prints the status
+/// of each partition. Those that can be deleted are, even if others fail.
 pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Outcome {
+    // For a consumer group, a refusal does not end the tool: it shows in each row.
     let refusal = call.authorize(AdminApi::DeleteGroups, name).err();
     if kind == GroupKind::Share {
         if let Some(thrown) = refusal {
@@ -98,6 +102,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
             );
         }
         for partition in partitions {
+            // The first error that applies is reported.
             let failure = match (group, call.state(&partition)) {
                 _ if refusal.is_some() => Some(ErrorCode::GroupAuthorizationFailed),
                 _ if call.authorize(AdminApi::AlterOffsetsOfTopic, &partition.topic).is_err() => {
@@ -129,7 +134,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
         ),
         Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
     }
-    // The real tool sorts by name as a string, so partition 10 comes before 2.
+    // The first two cells are the topic and the partition. The real tool sorts them as a string, so 10 comes before 2.
     sort_by_key(&mut rows, |row| row[..2].concat());
     // `:15` fits a column to its cells but is at least 15 wide, and `=10` always pads to 10.
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
@@ -140,6 +145,8 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: GroupKind) -> Ou
     }
 }
 
+/// Runs `--delete-offsets` for a share group, which must be empty. Deletes all its offsets for each `--topic`, and
+/// prints the status of each topic.
 fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     let why = match state(call.world(), name, GroupKind::Share) {
         Some("Empty") => None,
@@ -148,6 +155,7 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     };
     if let Some(why) = why {
         error(call, &why);
+        // Only for an unknown group does the tool also print the table, with the error in each row.
         if state(call.world(), name, GroupKind::Share).is_none() {
             let topics = sorted(call.options.values("topic"));
             let rows: Vec<_> = topics

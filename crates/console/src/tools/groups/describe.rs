@@ -22,6 +22,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     for group in names.iter().map(find).collect::<Outcome<Vec<_>>>()? {
         let name = group.id();
         let is_verbose = call.options.has("verbose");
+        // Fails if the user may not describe an assigned topic.
         check_topics(call, group)?;
         match group.state().name() {
             "Empty" => call.err(&format!("\nConsumer group '{name}' has no active members.")),
@@ -83,11 +84,12 @@ pub(super) fn assignment(call: &Call, partitions: &[PartitionId]) -> String {
 /// Formats the table of offsets and lag, or returns `None` if it has no rows. Members with the most partitions come
 /// first, and unassigned partitions last.
 fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<String>> {
+    // The partitions of each member, with its three cells: consumer id, host and client id.
     let mut owners: Vec<_> = group
         .members()
         .map(|(node, id, partitions)| (partitions.to_vec(), row(&[id, &HOST, &client_id(call, node)])))
         .collect();
-    sort_by_key(&mut owners, |(partitions, _)| usize::MAX - partitions.len());
+    sort_by_key(&mut owners, |(partitions, _)| std::cmp::Reverse(partitions.len()));
     let unowned = group
         .offsets()
         .map(|(id, _)| id)
@@ -124,6 +126,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
                 let epoch = group
                     .offset_and_metadata(id)
                     .and_then(|committed| committed.leader_epoch);
+                // LEADER-EPOCH comes after PARTITION.
                 cells.insert(3, or_dash(epoch));
             }
             rows.push([cells, owner.clone()].concat());
@@ -141,16 +144,18 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
     Ok(Some(spaced(&columns, &rows)))
 }
 
-/// Formats the table of `--members`.
+/// Formats the table of `--members`. It has a column for `group.instance.id` only if the group has a static member.
 fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
     let has_instances = group.members().any(|(_, id, _)| group.instance_of(id).is_some());
     let mut rows = Vec::new();
     for (node, id, partitions) in group.members() {
         let mut cells = row(&[group.id(), id, &HOST, &client_id(call, node), &partitions.len()]);
         if has_instances {
+            // GROUP-INSTANCE-ID comes after CONSUMER-ID.
             cells.insert(2, group.instance_of(id).unwrap_or_default().to_string());
         }
         if is_verbose {
+            // Only the consumer protocol (KIP-848) has a member epoch and a target assignment.
             let (epoch, target) = group.target_of(id).unzip();
             cells.extend(row(&[
                 &or_dash(epoch),

@@ -26,8 +26,10 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         // In the column lists, `:15` is a minimum width, and `=12` a fixed one.
         let (columns, mut rows) = match view {
             Some("members") => {
+                // Consumers are numbered across the run, but the client ids of a group count from 1.
                 let first_number = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
                 let rows = members.iter().map(|one| {
+                    // A member gets a new id when it restarts.
                     let id = uuid(&format!("{} {}", one.member.node, one.member.incarnation));
                     let client = format!("consumer-{name}-{}", one.member.node.number() - first_number + 1);
                     row(&[
@@ -45,6 +47,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
                     rows.collect(),
                 )
             }
+            // `--state`
             Some(_) => (
                 "GROUP:15|COORDINATOR (ID):25|STATE=15|GROUP-EPOCH=12|ASSIGNMENT-EPOCH=17|#MEMBERS",
                 vec![row(&[

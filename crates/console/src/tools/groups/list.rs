@@ -9,6 +9,7 @@ use partitura_engine::server::coordinator::Group;
 
 const STATES: &str = "Dead, CompletingRebalance, Empty, Assigning, PreparingRebalance, Stable, Reconciling";
 
+/// Runs `--list`: prints the names of the groups. `--state` and `--type` each filter the list, and add a column.
 pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
     let valid = if kind == GroupKind::Share {
         "Stable, Dead, Empty"
@@ -29,21 +30,22 @@ pub(super) fn list(call: &Call, kind: GroupKind) -> Outcome {
     names_by_hash(&mut names);
     let mut rows = Vec::new();
     for name in &names {
-        let is_modern = consumer_group(call.world(), name).is_some_and(Group::uses_consumer_protocol);
-        let protocol = if is_modern { "Consumer" } else { "Classic" };
+        let uses_consumer_protocol = consumer_group(call.world(), name).is_some_and(Group::uses_consumer_protocol);
+        let protocol = if uses_consumer_protocol { "Consumer" } else { "Classic" };
         let state = state(call.world(), name, kind).unwrap_or_default();
         if types.contains(&protocol) && states.contains(&state) {
-            let mut cells = row(&[name, &protocol, &state]);
-            if !call.options.has("type") {
-                cells.remove(1);
-            }
-            rows.push(cells);
+            rows.push(if call.options.has("type") {
+                row(&[name, &protocol, &state])
+            } else {
+                row(&[name, &state])
+            });
         }
     }
 
+    // As in `ConsumerGroupCommand`, the first column fits the longest name, or 15 characters, and has 10 more.
+    let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
     // The columns are those of the options given. `=20` pads a column to 20, and `:15` fits it to its cells but is at
     // least 15 wide.
-    let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
     match &call.options.among("type state")[..] {
         [] => rows.iter().for_each(|row| call.out(&row[0])),
         _ if kind == GroupKind::Share => call.print(&spaced("GROUP:15|STATE", &rows)),

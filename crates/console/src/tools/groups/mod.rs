@@ -95,6 +95,7 @@ fn report(call: &Call, thrown: &JavaException, kind: GroupKind) -> i32 {
     0
 }
 
+/// Runs `kafka-consumer-groups` or `kafka-share-groups`, depending on `kind`.
 fn run(call: &mut Call, kind: GroupKind) -> Outcome {
     let action = check::check(call, kind)?;
     if action == "validate-regex" {
@@ -111,6 +112,7 @@ fn run(call: &mut Call, kind: GroupKind) -> Outcome {
         groups = lookup::listed(call, kind);
     }
     groups = crate::hash_order::sorted(groups);
+    // Wait until each group has a coordinator, before the action prints or changes anything.
     for group in &groups {
         match (call.authorize(AdminApi::DescribeGroups, group), action) {
             (Ok(()), _) => _ = lookup::find_coordinator(call, group, kind)?,

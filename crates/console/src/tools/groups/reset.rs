@@ -24,6 +24,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
     let mut plans = Vec::new();
     for name in &names {
         match state(call.world(), name, kind) {
+            // A group that does not exist has no members either.
             Some("Empty") | None => match plan(call, name, kind)? {
                 plan if plan.is_empty() && call.options.has("from-file") => {
                     error(call, &format!("No reset plan for group {name} found."));
@@ -45,6 +46,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
         // The arguments of the admin call: the new offset of each partition.
         let mut fields = Fields::default();
         let is_executed = call.options.has("execute");
+        // A commit needs the permission for the group, and for each of its topics.
         let refusal = if is_executed {
             let of_topics = plan.iter().map(|(one, _)| (AdminApi::AlterOffsetsOfTopic, &*one.topic));
             let mut needs = [(AdminApi::AlterGroupOffsets, &**name)].into_iter().chain(of_topics);
@@ -74,8 +76,8 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: GroupKind) ->
 
     if call.options.has("export") {
         // With a single `--group`, the CSV has no column for the group.
-        let skipped = usize::from(call.options.values("group").len() == 1);
-        rows.iter().for_each(|row| call.out(&row[skipped..].join(",")));
+        let skipped_cells = usize::from(call.options.values("group").len() == 1);
+        rows.iter().for_each(|row| call.out(&row[skipped_cells..].join(",")));
         call.out("");
     } else {
         // A column with `:15` is at least that wide, and one with `=10` is padded to that width.
@@ -175,6 +177,7 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
         }
         Some(_) => {
             for topic in call.options.values("topic") {
+                // A value is `orders` or `orders:0,1`. Only a bare name is looked up here, to find its partitions.
                 if !topic.contains(':') && check_topic_name(&topic).is_err() {
                     let message = "The request attempted to perform an operation on an invalid topic.";
                     return Err(JavaException::api("InvalidTopic", message).into());
@@ -229,6 +232,7 @@ fn scope(call: &Call, group: &str, kind: GroupKind, file: &[(TopicPartition, i64
         )
         .into());
     }
+    // Remove duplicates, and then take the order of a Java `HashMap`.
     partitions = sorted(partitions);
     partitions_by_hash(&mut partitions);
     Ok(partitions)
@@ -266,6 +270,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
             "to-latest" => log_end,
             "to-current" => current.unwrap_or(log_end),
             "to-offset" => call.options.number(scenario)?.unwrap_or(0),
+            // If the file lists a partition twice, the last line wins.
             "from-file" => file
                 .iter()
                 .rfind(|(listed, _)| *listed == partition)
@@ -291,6 +296,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
             }),
         };
 
+        // The real tool moves a new offset into the range of the log, but leaves the current one as it is.
         let is_clamped = scenario != "to-current";
         let offset = if is_clamped {
             wanted.clamp(log_start, log_end.max(log_start))
@@ -326,6 +332,7 @@ fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
             "Text cannot be parsed to a Duration",
         )
     };
+    // The duration counts back from now, so a negative one, such as `-PT1H`, gives a time in the future.
     let (sign, size) = text.strip_prefix('-').map_or((1, &*text), |size| (-1, size));
     Ok(clock::millis(call.world().now()).saturating_sub(sign * clock::parse_duration(size).ok_or_else(wrong)?))
 }

@@ -9,6 +9,7 @@ use serde_json::Value;
 const UNKNOWN: &str = "Broker: Unknown topic or partition";
 const NO_LEADER: &str = "Broker: Leader not available";
 
+/// Runs `kcat -L`: prints the brokers, and the partitions of `topic` or else of all topics.
 pub(super) fn print(call: &Call, topic: Option<&str>, as_json: bool) {
     let topics = topic.map_or_else(|| call.topics(), |topic| vec![topic.to_owned()]);
     if as_json {
@@ -37,6 +38,7 @@ pub(super) fn print(call: &Call, topic: Option<&str>, as_json: bool) {
     call.out(&format!(" {} topics:", topics.len()));
     for topic in &topics {
         let states = states(call, topic);
+        // Only a topic that does not exist has no partitions.
         let error = if states.is_empty() {
             format!(" {UNKNOWN}")
         } else {

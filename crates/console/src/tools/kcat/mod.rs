@@ -51,8 +51,8 @@ fn run(call: &mut Call) -> Outcome {
         ));
     }
 
-    let of_properties = property(&flags, "bootstrap.servers").or(property(&flags, "metadata.broker.list"));
-    let Some(servers) = flags.value('b').or(of_properties) else {
+    let servers_in_properties = property(&flags, "bootstrap.servers").or(property(&flags, "metadata.broker.list"));
+    let Some(servers) = flags.value('b').or(servers_in_properties) else {
         return usage("Error: -b <broker,..> missing\n");
     };
     let topic = flags.value('t');
@@ -66,6 +66,7 @@ fn run(call: &mut Call) -> Outcome {
     let with_port = |server: &str| format!("{server}{}", if server.contains(':') { "" } else { ":9092" });
     let servers = joined(servers.split_terminator(',').map(with_port), ",");
     call.connect_to(&servers, BROKER_PORT, "kcat", "Failed to acquire metadata")?;
+    // Each `-X` is a client property. Those for SASL log the user in.
     let mut login = Fields::default();
     for (name, value) in flags.values('X').filter_map(|given| given.split_once('=')) {
         // librdkafka says `sasl.mechanisms` where the Java client says `sasl.mechanism`.
@@ -73,6 +74,7 @@ fn run(call: &mut Call) -> Outcome {
     }
     call.authenticate(&login, "kcat")?;
     let name = topic.unwrap_or_default();
+    // With -Q, there can be several `-t`, each of the form `TOPIC:PARTITION:TIME`.
     for topic in flags.values('t').filter_map(|query| query.split(':').next()) {
         call.authorize(AdminApi::DescribeTopics, topic)?;
     }
@@ -82,7 +84,7 @@ fn run(call: &mut Call) -> Outcome {
         Ok(())
     } else if flags.has('Q') {
         flags.values('t').try_for_each(|query| print_offset(call, query))
-    } else if flags.has('P') || !flags.has('C') && call.input.is_some() {
+    } else if flags.has('P') || (!flags.has('C') && call.input.is_some()) {
         produce(call, name, &flags)
     } else {
         if !call.has_permission(AclOperation::Read, ResourceType::Topic, name) {
@@ -105,7 +107,7 @@ fn unescaped(text: &str) -> String {
     text.replace("\\n", "\n").replace("\\t", "\t")
 }
 
-/// Prints the offset for a query of -Q, which has the form `TOPIC:PARTITION:TIME`.
+/// Prints the offset for a query of -Q, which has the form `TOPIC:PARTITION:TIME`, or -1 if no record is that recent.
 fn print_offset(call: &Call, query: &str) -> Outcome {
     let wrong = || Stop::Unsupported("Write -t TOPIC:PARTITION:TIME for a partition that exists.".to_owned());
     let [topic, index, time] = query.split(':').collect::<Vec<_>>()[..] else {
@@ -125,6 +127,7 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
 
 /// Sends with the console producer, set to librdkafka's defaults.
 fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
+    // The properties of the producer, those of its line reader, and the fields that every record gets.
     let mut properties = Fields::default();
     let mut reader = Fields::default();
     let mut record_defaults = Fields::default();
@@ -154,6 +157,7 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
         let headers = flags.values('H').map(|header| header.replacen('=', ":", 1));
         record_defaults.set("headers", &joined(headers, "\n"));
     }
+    // A negative number leaves the choice to the partitioner.
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
         // Partition 0 is allowed even if the topic does not exist yet, because the first record may create it.
         if index > 0 && call.state(&TopicPartition::new(topic, index)).is_none() {
@@ -166,9 +170,11 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     let name = name.unwrap_or("consistent_random");
     let unknown = || Stop::Unsupported(format!("The partitioner {name} is not simulated."));
     let partitioner = PartitionerClass::parse(name).ok_or_else(unknown)?.by_key();
+    // The job of the console producer takes its topic from the option `--topic`.
     call.options.0.push(("topic", Some(topic.to_owned())));
     let mut job = ConsoleProducerJob::new(call, properties, reader)?;
     job.add_to_each(record_defaults, partitioner);
+    // The other arguments are files, which are sent in place of standard input.
     if !flags.rest.is_empty() {
         let texts: Vec<String> = flags
             .rest

@@ -27,12 +27,12 @@ struct KcatReader {
     positions: Vec<Position>,
     /// The format string of `-f`; `None` for JSON.
     format: Option<String>,
-    null: &'static str,
+    null_text: &'static str,
     /// The number of records still to print, with `-c`.
-    left: Option<u64>,
+    records_left: Option<u64>,
     /// Whether to exit at the end of all partitions (`-e`).
-    ends: bool,
-    is_dimmed: bool,
+    exits_at_end: bool,
+    is_quiet: bool,
     has_explained: bool,
 }
 
@@ -67,11 +67,12 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
     let format = flags.value('f').or(with_key.as_deref()).unwrap_or("%s\n");
     Err(Stop::Runs(Box::new(KcatReader {
         positions: partitions.into_iter().map(position).collect::<Outcome<_>>()?,
+        // `-J` prints JSON, which has no format.
         format: (!flags.has('J')).then(|| unescaped(format)),
-        null: if flags.has('Z') { "NULL" } else { "" },
-        left: flags.number('c')?.filter(|count| *count > 0),
-        ends: flags.has('e'),
-        is_dimmed: flags.has('q'),
+        null_text: if flags.has('Z') { "NULL" } else { "" },
+        records_left: flags.number('c')?.filter(|count| *count > 0),
+        exits_at_end: flags.has('e'),
+        is_quiet: flags.has('q'),
         has_explained: false,
     })))
 }
@@ -81,6 +82,7 @@ pub(super) fn start(call: &Call, topic: &str, flags: &Flags) -> Outcome {
 fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<Offset> {
     let leader = call.leader(partition)?;
     let start = leader.log().start();
+    // librdkafka defaults to `read_committed`.
     let end = leader.readable_end(IsolationLevel::ReadCommitted);
     Ok(match (from, from.trim_start_matches("s@").parse::<i64>()) {
         ("beginning", _) => start,
@@ -150,6 +152,8 @@ impl KcatReader {
             );
             return (line + "\n", shown.is_made_up);
         };
+        // Expand kcat's format: `%t` topic, `%p` partition, `%o` offset, `%T` timestamp, `%k` key, `%s` value, `%K` and
+        // `%S` their sizes, and `%h` headers.
         let mut text = String::new();
         let mut characters = format.chars();
         while let Some(next) = characters.next() {
@@ -160,8 +164,8 @@ impl KcatReader {
                 Some('p') => index.to_string(),
                 Some('o') => offset.to_string(),
                 Some('T') => time.to_string(),
-                Some('k') => shown.key.as_deref().unwrap_or(self.null).to_owned(),
-                Some('s') => shown.value.as_deref().unwrap_or(self.null).to_owned(),
+                Some('k') => shown.key.as_deref().unwrap_or(self.null_text).to_owned(),
+                Some('s') => shown.value.as_deref().unwrap_or(self.null_text).to_owned(),
                 Some('K') => shown.key.as_ref().map_or(-1, |key| key.len() as i64).to_string(),
                 Some('S') => shown.value_bytes(&entry.batch.records()[record_index]).to_string(),
                 Some('h') => joined(shown.headers.iter().map(|header| header.replacen(':', "=", 1)), ","),
@@ -172,13 +176,15 @@ impl KcatReader {
     }
 
     /// Prints the new records of the partition at `index` in `positions`. Returns whether the end of the partition was
-    /// reached.
+    /// reached, or `Stop::Exit` once the count of `-c` is printed.
     fn read(&mut self, call: &Call, index: usize) -> Outcome<bool> {
         let partition = self.positions[index].partition.clone();
         let mut printed = 0;
+        // Without a leader, the next poll tries again.
         let Ok(leader) = call.leader(&partition) else {
             return Ok(false);
         };
+        // librdkafka defaults to `read_committed`, so it reads up to the last stable offset and skips aborted batches.
         let log = leader.log();
         let end = leader.readable_end(IsolationLevel::ReadCommitted);
         let from = self.positions[index].next.max(log.start());
@@ -191,23 +197,24 @@ impl KcatReader {
             if printed >= RECORDS_PER_POLL {
                 return Ok(false);
             }
-            let records = if is_aborted(log, entry) {
+            let record_count = if is_aborted(log, entry) {
                 0
             } else {
                 entry.batch.records().len()
             };
-            for record in entry.index_of(from)..records {
+            // The first batch can begin before `from`.
+            for record in entry.index_of(from)..record_count {
                 let (text, is_made_up) = self.text(call, &partition, entry, record);
                 call.print(&text);
                 if is_made_up && !std::mem::replace(&mut self.has_explained, true) {
                     call.note(MADE_UP);
                 }
-                self.left = self.left.map(|left| left - 1);
-                if self.left == Some(0) {
+                self.records_left = self.records_left.map(|left| left - 1);
+                if self.records_left == Some(0) {
                     return Err(Stop::Exit(0));
                 }
             }
-            printed += records;
+            printed += record_count;
             self.positions[index].next = entry.end_offset();
             self.positions[index].is_at_end = false;
         }
@@ -217,18 +224,19 @@ impl KcatReader {
 }
 
 impl Job for KcatReader {
+    /// Prints the new records of each partition. With `-e`, exits once all partitions are at their end.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         for position_index in 0..self.positions.len() {
             // The end of a partition is reported once, and again only after new records have come.
             if self.read(call, position_index)?
                 && !std::mem::replace(&mut self.positions[position_index].is_at_end, true)
             {
-                let exits = self.ends && self.positions.iter().all(|position| position.is_at_end);
+                let exits = self.exits_at_end && self.positions.iter().all(|position| position.is_at_end);
                 let Position { partition, next, .. } = &self.positions[position_index];
                 let topic = &partition.topic;
                 let index = partition.index;
                 let end = if exits { ": exiting" } else { "" };
-                if !self.is_dimmed {
+                if !self.is_quiet {
                     call.err(&format!(
                         "% Reached end of topic {topic} [{index}] at offset {next}{end}"
                     ));

@@ -13,6 +13,8 @@ pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields,
         |what: &str, text: &str| JavaException::kafka(&format!("No {what} found on line number {number}: '{text}'"));
     let mut fields = Fields::default();
     let mut rest = line;
+    // A line has the headers, then the key, then the value. The first two are only there if their `switch` property is
+    // on. `what` names the separator in the error message.
     for (field, switch, what, separator) in [
         (
             "headers",
@@ -24,6 +26,7 @@ pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields,
     ] {
         match rest.split_once(separator) {
             _ if !is_on(reader, switch) => {}
+            // A null part gets no field.
             Some((text, after)) if is_null(text) => rest = after,
             Some((text, after)) if field == "headers" => {
                 let mut headers = Vec::new();

@@ -59,8 +59,11 @@ const SHORT: [(&str, &str); 8] = [
 
 const CLIENT: &str = "Producer clientId=console-producer";
 
+/// Runs `kafka-console-producer`: checks the options and connects. `Stop::Runs` is no failure: it hands the terminal
+/// the job that sends the lines.
 fn run(call: &mut Call) -> Outcome {
     call.options.require("topic")?;
+    // An address needs a port, unless it is a placeholder from a manual, such as `<broker>`.
     if !call.options.text("bootstrap-server")?.contains([':', '<']) {
         return usage("Error while validating the bootstrap address\n");
     }
@@ -91,6 +94,7 @@ fn run(call: &mut Call) -> Outcome {
         return Err(JavaException::new("java.lang.IllegalStateException", &message).into());
     }
 
+    // Options such as `--batch-size` are shorthands for a property, and override it.
     for (option, name) in SHORT {
         // `acks` can be `all`. The other options take numbers.
         if name != "acks"
@@ -114,8 +118,9 @@ fn run(call: &mut Call) -> Outcome {
     }
 
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
-    // The tool's own defaults for `linger.ms` and `request.timeout.ms`.
-    check_properties(call, &fields, [1_000, 1_500])?;
+    let default_linger_ms = 1_000;
+    let default_request_timeout_ms = 1_500;
+    check_properties(call, &fields, [default_linger_ms, default_request_timeout_ms])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
     let mut sending = ConsoleProducerJob::new(call, fields, reader)?;
     // A failed authentication does not end the tool here. The job, which the terminal polls from now on, reports it.
@@ -161,6 +166,7 @@ pub(super) fn check_properties(call: &Call, fields: &Fields, [linger_ms, timeout
         .number(Setting::DELIVERY_TIMEOUT_MS)
         .is_some_and(|timeout| timeout < min_delivery_timeout_ms)
     {
+        // The constructor wraps this in a `KafkaException`, of which only the class name is needed here.
         let cause = JavaException::config(
             "delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms",
         );

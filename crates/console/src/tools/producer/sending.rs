@@ -28,10 +28,10 @@ pub(in crate::tools) struct ConsoleProducerJob {
     is_sync: bool,
     lines: VecDeque<String>,
     lines_read: usize,
-    /// The records collected for the next produce action. `is_first_unsent` is true while there are none, and `sent_us`
+    /// The records collected for the next produce action. `is_unsent_empty` is true while there are none, and `sent_us`
     /// is the time of the previous action.
     unsent: Fields,
-    is_first_unsent: bool,
+    is_unsent_empty: bool,
     sent_us: Option<Micros>,
     /// The exit status. `None` while more input can arrive.
     status: Option<i32>,
@@ -47,7 +47,7 @@ pub(in crate::tools) struct ConsoleProducerJob {
     is_out_of_retries: bool,
     /// The last correlation id, for the log of retries. Starts above 0, because a real producer first requests API
     /// versions, metadata and a producer id.
-    correlation: u32,
+    correlation_id: u32,
     failures: usize,
     /// The authentication failure, if any. Every record then fails with this exception.
     pub(super) refusal: Option<JavaException>,
@@ -66,7 +66,7 @@ impl ConsoleProducerJob {
             lines: call.input.unwrap_or_default().lines().map(str::to_owned).collect(),
             lines_read: 0,
             unsent: Fields::default(),
-            is_first_unsent: true,
+            is_unsent_empty: true,
             sent_us: None,
             // Piped input is complete, so the exit status is known. Otherwise more lines can be typed.
             status: call.input.map(|_| 0),
@@ -77,7 +77,7 @@ impl ConsoleProducerJob {
             last_partition: String::new(),
             is_out_of_retries: false,
             // A real producer has asked for API versions, metadata and a producer id before it sends.
-            correlation: 5,
+            correlation_id: 5,
             failures: 0,
             refusal: None,
         })
@@ -98,6 +98,7 @@ impl ConsoleProducerJob {
     /// Fails if the producer cannot send to its topic at all: it is not authenticated or authorized, or the topic name
     /// is invalid.
     fn check(&self, call: &Call) -> Result<(), JavaException> {
+        // `refusal` is the failure of the authentication.
         if let Some(thrown) = &self.refusal {
             return Err(thrown.clone());
         }
@@ -117,7 +118,8 @@ impl ConsoleProducerJob {
         Ok(())
     }
 
-    /// Adds a record to `unsent`, or logs why it cannot be sent. The first record opens the simulated producer.
+    /// Adds a record to `unsent`, the fields of the next produce action, or logs why it cannot be sent. The first
+    /// record opens the simulated producer.
     fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
         if let Err(thrown) = self.check(call) {
             let [key_bytes, value_bytes] = ["key", "value"].map(|field| record.get(field).map(str::len));
@@ -132,8 +134,8 @@ impl ConsoleProducerJob {
             call.run.show(&self.topic, None);
         }
         self.is_busy = true;
-        if !std::mem::replace(&mut self.is_first_unsent, false) {
-            // This field separates the records of one action.
+        if !std::mem::replace(&mut self.is_unsent_empty, false) {
+            // The field `next` separates this record from the one before it.
             self.unsent.add("next");
         }
         // With a partitioner other than Java's, the record's partition is chosen here, from the hash of its key.
@@ -146,6 +148,7 @@ impl ConsoleProducerJob {
         {
             self.unsent.set("partition", &index);
         }
+        // The record's own fields come last, so they override the defaults.
         self.unsent
             .0
             .extend(self.record_defaults.0.iter().cloned().chain(record.0));
@@ -154,7 +157,7 @@ impl ConsoleProducerJob {
 
     /// Submits the records collected in `unsent` as one produce action.
     fn submit_unsent(&mut self, call: &mut Call) -> Outcome {
-        if std::mem::replace(&mut self.is_first_unsent, true) {
+        if std::mem::replace(&mut self.is_unsent_empty, true) {
             return Ok(());
         }
         self.sent_us = Some(call.world().now());
@@ -188,7 +191,8 @@ impl ConsoleProducerJob {
         self.failures += 1;
     }
 
-    /// Logs the retries and failures since the previous call.
+    /// Logs the retries and failures of the simulated producer since the previous call, and updates `is_busy`.
+    /// `self.seen` marks the trace events that have been read.
     fn log_new_errors(&mut self, call: &Call) {
         let world = call.world();
         // The tool retries 3 times by default.
@@ -198,19 +202,20 @@ impl ConsoleProducerJob {
             .since(self.seen)
             .filter(|event| event.node == NodeId::System(System::Console))
         {
+            // A failed record does not name its partition, so the messages use that of the producer's last event.
             if let Some(partition) = event.fact.partition() {
                 self.last_partition = world.names().partition(partition);
             }
             if let Fact::BatchRetried { error, attempt, .. } = event.fact {
                 let partition = &self.last_partition;
-                // `attempt` is the number of the next attempt, from 1.
+                // `attempt` is the number of the next attempt, from 1. There are `retries + 1` attempts in all.
                 let left = (retries + 1).saturating_sub(attempt.into());
-                self.correlation += 1;
+                self.correlation_id += 1;
                 self.is_out_of_retries = left == 0;
                 let message = format!(
                     "[{CLIENT}] Got error produce response with correlation id {} on topic-partition {partition}, \
                      retrying ({left} attempts left). Error: {error}",
-                    self.correlation
+                    self.correlation_id
                 );
                 call.log("WARN", &message, "clients.producer.internals.Sender");
             }
@@ -242,6 +247,7 @@ impl ConsoleProducerJob {
             .topic(&self.topic)
             .map(|(_, state)| call.image().configs.log_config(state, None));
         let key_bytes = record.key.map(|key| call.world().dictionary().key_bytes(key));
+        // A compacted topic rejects a record without a key.
         let needs_key = record.key.is_none() && log.as_ref().is_some_and(|log| log.cleanup.compact);
         match error {
             ErrorCode::InvalidRecord if !needs_key => JavaException::new(
@@ -253,6 +259,7 @@ impl ConsoleProducerJob {
                 &key_is_required(partition),
             ),
             ErrorCode::TopicAuthorizationFailed => not_authorized(&self.topic),
+            // This code marks a valid record in a rejected batch. The typo in the message is Kafka's.
             ErrorCode::UnknownServerError => JavaException::kafka(
                 "Failed to append record because it was part of a batch which had one more more invalid records",
             ),
@@ -264,7 +271,7 @@ impl ConsoleProducerJob {
                     property_ms(Setting::MAX_BLOCK_MS.name, 60_000)
                 ),
             ),
-            // With retries left, it is `delivery.timeout.ms` that has expired.
+            // With retries left, it is `delivery.timeout.ms` that has expired. The message has a time just beyond it.
             ErrorCode::RequestTimedOut if !self.is_out_of_retries => JavaException::api(
                 "Timeout",
                 &format!(
@@ -298,6 +305,7 @@ impl ConsoleProducerJob {
 }
 
 impl Job for ConsoleProducerJob {
+    /// Sends the lines that have come in. Returns `Ok` while the tool goes on.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         self.log_new_errors(call);
         // With `--sync`, the tool waits for each record, and exits with status 1 at the first failure.

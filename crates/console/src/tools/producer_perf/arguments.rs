@@ -28,10 +28,8 @@ pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
     let text = format!("{}: error: {message}\n", TOOL.name);
     let mut line = String::new();
     // Each chunk ends where a line may break: after a run of spaces or hyphens, unless a space follows.
-    for part in text
-        .as_bytes()
-        .chunk_by(|a, b| !matches!(a, b' ' | b'-') || matches!(b, b' ') || a == b)
-    {
+    let may_break = |before: u8, after: u8| matches!(before, b' ' | b'-') && after != b' ' && after != before;
+    for part in text.as_bytes().chunk_by(|before, after| !may_break(*before, *after)) {
         if line.len() + part.len() > WIDTH {
             call.err(std::mem::take(&mut line).trim_end());
         }
@@ -51,6 +49,7 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
         let (option, value) = option
             .split_once('=')
             .map_or((option, None), |(name, value)| (name, Some(value)));
+        // `Tool::start` has handled `--version`, so it is not matched here, not even by an abbreviation.
         let known = || specs(TOOL.options).filter(|spec| spec.name != "version");
         let abbreviated = only_item(known().filter(|spec| spec.name.starts_with(option)));
         let Some(spec) = known().find(|spec| spec.name == option).or(abbreviated) else {
@@ -77,7 +76,8 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
         given.0.retain(|(earlier, _)| *earlier != name);
 
         let mut values: Vec<&str> = value.into_iter().collect();
-        while (is_list || values.is_empty() && !spec.value.is_empty())
+        // A list takes all words up to the next option. Another option takes one, unless it is a flag or had `=value`.
+        while (is_list || (values.is_empty() && !spec.value.is_empty()))
             && let Some(next) = words.next_if(|next| !next.starts_with("--"))
         {
             values.push(next);
@@ -160,6 +160,7 @@ fn check_together(call: &Call) -> Outcome {
         "At least one of --bootstrap-server, --command-property, --producer-props, --producer.config or \
         --command-config must be specified."
     } else if options.number("warmup-records")? >= options.number("num-records")? {
+        // `None` is less than any number, so a missing `--warmup-records` passes.
         "The value for --warmup-records must be strictly fewer than the number of records in the test, --num-records."
     } else if has_keys && !options.has("record-key-range") {
         "--record-key-range is required when --key-distribution is 'range' or 'random'."

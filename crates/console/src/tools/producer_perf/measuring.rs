@@ -42,10 +42,15 @@ impl PerfTestJob {
             ));
         }
         self.windows = report.windows.len();
+
+        // `report.failed` counts the records of each error. Each prints an exception, up to `MAX_EXCEPTIONS` per error.
         self.exceptions.resize(report.failed.len(), 0);
         for (index, (error, count)) in report.failed.iter().enumerate() {
-            let printed = std::mem::replace(&mut self.exceptions[index], MAX_EXCEPTIONS.min(*count));
-            (printed..self.exceptions[index]).for_each(|_| call.err(&self.exception(*error).to_string()));
+            let due = MAX_EXCEPTIONS.min(*count);
+            for _ in self.exceptions[index]..due {
+                call.err(&self.exception(*error).to_string());
+            }
+            self.exceptions[index] = due;
         }
     }
 
@@ -59,6 +64,8 @@ impl PerfTestJob {
         JavaException::from_error(error)
     }
 
+    /// Prints the summary of all records, a second one without the warm-up if there was one, and a note on how to read
+    /// them.
     fn print_end(&self, call: &Call, report: &PerfReport) {
         call.out(&summary(&report.total, ""));
         if self.fields.get("warmup.records").is_some() && report.steady.records > 0 {
@@ -86,6 +93,8 @@ impl PerfTestJob {
 }
 
 impl Job for PerfTestJob {
+    /// Prints the progress of the simulated test, and closes its producer once it has ended or a transaction has
+    /// failed. Returns `Ok` while the test goes on.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         let Some(test) = call.world().console_producer().and_then(ConsoleProducer::test) else {
             return Err(Stop::Unsupported(

@@ -54,6 +54,7 @@ const LONGEST_S: f64 = 3_600.0;
 
 /// Checks the options and the access, and starts the test. `Stop::Runs` hands the terminal a job that reports on it.
 fn run(call: &mut Call) -> Outcome {
+    // Without arguments, the tool prints its help.
     if call.words.len() == 1 {
         call.print(&TOOL.help());
         return Ok(());
@@ -78,6 +79,7 @@ fn run(call: &mut Call) -> Outcome {
         "Producer clientId={}",
         given.get(Setting::CLIENT_ID).unwrap_or("perf-producer-client")
     );
+    // Either a transactional id or a duration turns transactions on. The other then gets its default.
     let duration_ms = call.options.number("transaction-duration-ms")?;
     if let Some(id) = given
         .get(Setting::TRANSACTIONAL_ID)
@@ -191,7 +193,9 @@ fn payload(call: &Call) -> Outcome<Fields> {
 
 /// Adds the load of the test to `fields`: the number of records, the throughput and the key distribution.
 fn add_load(call: &Call, fields: &mut Fields) -> Outcome {
+    // A missing or negative number counts as 0.
     let number = |name: &str| Ok::<_, Stop>(call.options.number(name)?.unwrap_or(0).max(0).cast_unsigned());
+    // Records per second. A negative number means no limit.
     let throughput: f64 = call.options.text("throughput")?.parse().unwrap_or(-1.0);
     if throughput == 0.0 {
         return Err(Stop::Unsupported(
@@ -205,24 +209,21 @@ fn add_load(call: &Call, fields: &mut Fields) -> Outcome {
     } else {
         u64::MAX
     };
-    let max_with_text = if call.options.has("payload-monotonic") {
+    // With `--payload-monotonic`, each record has a different value, and the number of those is limited.
+    let max_monotonic = if call.options.has("payload-monotonic") {
         PerfTest::MAX_TEXTS.into()
     } else {
         u64::MAX
     };
+    // The run stops its producers when it reaches its record limit, so the test stays one record below that.
+    let sent = world.trace().counters().sent;
+    let max_in_run = world.setup().limits.records.saturating_sub(sent + 1);
     // Each limit on the number of records comes with its reason. The lowest one applies.
     let limits = [
         (PerfTest::MAX_RECORDS.into(), "a test in the console has no more"),
-        (max_with_text, "a test with --payload-monotonic has no more here"),
+        (max_monotonic, "a test with --payload-monotonic has no more here"),
         (max_in_an_hour, "a test in the console lasts at most an hour"),
-        (
-            world
-                .setup()
-                .limits
-                .records
-                .saturating_sub(world.trace().counters().sent + 1),
-            "the run has room for no more (records.max)",
-        ),
+        (max_in_run, "the run has room for no more (records.max)"),
     ];
     let mut records = number("num-records")?;
     if let Some((max_records, why)) = limits

@@ -57,6 +57,7 @@ const ACTIONS: [(&str, &str, &str); 5] = [
     ("list", "list", "bootstrap-controller"),
 ];
 
+/// Runs `kafka-reassign-partitions`: checks that the options suit the action, and carries it out.
 fn run(call: &mut Call) -> Outcome {
     let options = &call.options;
     let action = options.action(
@@ -105,6 +106,7 @@ fn moving(call: &Call) -> Vec<TopicPartition> {
         .collect()
 }
 
+/// Runs `--list`: prints each partition that is being reassigned, with the replicas that are added and removed.
 fn list(call: &Call) {
     let moving = moving(call);
     call.out(if moving.is_empty() {
@@ -133,6 +135,8 @@ fn plural(count: usize) -> &'static str {
     if count == 1 { "" } else { "s" }
 }
 
+/// Runs `--execute`: prints the current assignment for a rollback, sets the throttle, and starts each move of the plan.
+/// A partition that is refused does not stop the others.
 fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let throttle = call.options.number("throttle")?;
     let log_dirs_throttle = call.options.number("replica-alter-log-dirs-throttle")?;
@@ -141,6 +145,7 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
         call.out("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.");
         return Err(Stop::Exit(1));
     }
+    // A fenced broker counts as unknown, because clients are not told about it.
     let mut brokers = plan.0.iter().flat_map(|(_, replicas)| replicas);
     if let Some(id) = brokers.find(|id| {
         call.registered(**id)
@@ -150,9 +155,10 @@ fn execute(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     }
 
     let current = ReassignmentPlan::current(call, plan.partitions())?;
-    // With the call, the JSON names the real log directories instead of `any`.
+    // `Some(call)` lets the JSON name the real log directories instead of `any`.
     let json = current.json(Some(call));
     call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
+    // A negative rate means no throttle.
     if let Some(rate) = throttle.filter(|rate| *rate >= 0) {
         call.out("Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.");
         throttle::set(call, plan, rate)?;
@@ -218,6 +224,8 @@ fn verify(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     }
 }
 
+/// Runs `--cancel`: cancels those moves of the plan that are under way, and removes the throttles. The rates are
+/// removed from all brokers, so other moves lose their throttle, too.
 fn cancel(call: &mut Call, plan: &ReassignmentPlan) -> Outcome {
     let (listed, others): (Vec<_>, Vec<_>) = moving(call)
         .into_iter()

@@ -16,6 +16,8 @@ use tiny_sort::stable::sort_by;
 pub(super) struct ReassignmentPlan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
 
 impl ReassignmentPlan {
+    /// Reads the plan from `--reassignment-json-file`, sorted by partition. Of `log_dirs`, only the length is checked,
+    /// because a simulated broker has one log directory.
     pub(super) fn read(call: &Call) -> Outcome<Self> {
         let file = json::parse(&call.read_text(&call.options.text("reassignment-json-file")?)?)?;
         let mut moves = Vec::new();
@@ -37,7 +39,7 @@ impl ReassignmentPlan {
             }
             moves.push((partition, replicas));
         }
-        sort_by(&mut moves, |a, b| a.0.cmp(&b.0));
+        sort_by(&mut moves, |(a, _), (b, _)| a.cmp(b));
         Ok(Self(moves))
     }
 
@@ -99,10 +101,9 @@ impl ReassignmentPlan {
     pub(super) fn json(&self, call: Option<&Call>) -> String {
         let item = |(partition, replicas): &(TopicPartition, Vec<i64>)| {
             let replica = |id: i64| {
-                call?
-                    .world()
-                    .running_broker(call?.registered(id)?)?
-                    .replica(call?.state(partition)?.0)
+                let call = call?;
+                let (partition_id, _) = call.state(partition)?;
+                call.world().running_broker(call.registered(id)?)?.replica(partition_id)
             };
             let folder = |id: &i64| replica(*id).map_or("\"any\"".to_owned(), |_| format!("\"{}\"", log_dir(id)));
             let TopicPartition { topic, index } = partition;
@@ -163,6 +164,7 @@ pub(super) fn generate(call: &Call) -> Outcome {
 
     let mut current = ReassignmentPlan(Vec::new());
     let mut proposed = ReassignmentPlan(Vec::new());
+    // The placement is random, as in Kafka. The simulated time is the seed, so a run always gets the same proposal.
     let mut random = JavaRandom::new(call.world().now().cast_signed());
     for topic in sorted(topics) {
         let ReassignmentPlan(before) = ReassignmentPlan::current(call, call.partitions(topic))?;

@@ -34,15 +34,15 @@ pub(super) fn set(call: &mut Call, plan: &ReassignmentPlan, rate: i64) -> Outcom
         let Some((_, state)) = call.state(&partition) else {
             continue;
         };
-        let ids = |is_added| -> Vec<i64> {
-            let brokers = state
-                .replicas
-                .iter()
-                .filter(|broker| state.adding.contains(broker) == is_added);
-            brokers.map(|broker| call.id(*broker).into()).collect()
-        };
-        let mut sources = ids(false);
-        let mut destinations = ids(true);
+        let mut sources: Vec<i64> = Vec::new();
+        let mut destinations: Vec<i64> = Vec::new();
+        for broker in state.replicas.iter() {
+            if state.adding.contains(broker) {
+                destinations.push(call.id(*broker).into());
+            } else {
+                sources.push(call.id(*broker).into());
+            }
+        }
         if let Some((_, replicas)) = plan.0.iter().find(|(planned, _)| *planned == partition) {
             // The plan replaces a move that is under way, so the replicas that are being added become sources.
             sources.extend(destinations);
@@ -51,7 +51,8 @@ pub(super) fn set(call: &mut Call, plan: &ReassignmentPlan, rate: i64) -> Outcom
         moves.push((partition, [sources, destinations]));
     }
 
-    // The sources are throttled as leaders, and the destinations as followers.
+    // The sources are throttled as leaders, and the destinations as followers. `REPLICAS` has the names of the two
+    // topic configs in that order, and each lists `partition:broker` pairs.
     for topic in sorted(moves.iter().map(|(partition, _)| &partition.topic).collect()) {
         let mut fields = Fields::default();
         for (side, name) in REPLICAS.into_iter().enumerate() {
@@ -62,6 +63,7 @@ pub(super) fn set(call: &mut Call, plan: &ReassignmentPlan, rate: i64) -> Outcom
         }
         alter(call, &format!("topics/{topic}"), fields)?;
     }
+    // Each broker that takes part gets the rate, both as a leader and as a follower.
     for id in sorted(moves.iter().flat_map(|(_, sides)| sides.concat()).collect()) {
         let mut fields = Fields::default();
         RATES.into_iter().for_each(|name| fields.set(name, &rate));

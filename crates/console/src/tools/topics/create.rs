@@ -1,6 +1,7 @@
 //! `kafka-topics --create` and `--alter`, with the messages of the controller (`ReplicationControlManager`).
 
 use crate::call::Call;
+use crate::hash_order::first_duplicate;
 use crate::options::not_a_number;
 use crate::thrown::{JavaException, Outcome};
 use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
@@ -11,6 +12,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::wire::{AdminApi, AdminRefusal, check_new_partitions, check_new_topic};
 use partitura_format::joined;
 
+/// Runs `--create`: makes the checks of the tool and then those of the controller, and creates the topic.
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;
     let partitions = call.options.number("partitions")?;
@@ -39,6 +41,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         .into());
     }
     call.authorize(AdminApi::CreateTopics, &name)?;
+    // The controller's limit for one request.
     if partitions.is_some_and(|partitions| partitions > 10_000) {
         return Err(
             JavaException::api("PolicyViolation", "Excessively large number of partitions per request.").into(),
@@ -66,6 +69,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         }
     }
     fields.0.extend(configs.0.clone());
+    // The error message names the replication factor, which is the broker's default unless it was given.
     let replication_factor =
         replication_factor.unwrap_or(call.world().setup().broker.default_replication_factor.into());
     call.try_admin(AdminCall::CreateTopic, &name, fields)?
@@ -73,6 +77,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
 
     call.out(&format!("Created topic {name}."));
     note_if_not_simulated(call, &format!("topics/{name}"), &configs);
+    // With `--replica-assignment`, the length of its lists is the replication factor.
     let replication_factor = replicas.first().map_or(replication_factor, |first| first.len() as i64);
     if configs
         .number(Setting::MIN_INSYNC_REPLICAS)
@@ -82,7 +87,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
             "min.insync.replicas is above the number of replicas. Kafka then waits for all {replication_factor}."
         ));
     }
-    // Only topics of the setup can be shown in the picture.
+    // The UI can draw only the topics of the run's setup. The cluster can have more.
     match call.world().setup().find_topic(&name) {
         Some(_) => call.run.show(&name, None),
         None => call.note("The picture has no room for this topic. The tools can use it."),
@@ -90,21 +95,19 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     Ok(())
 }
 
+/// Runs `--alter`: grows `topic` to the number of `--partitions`.
 pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
-    let before = call.partitions(topic).len() as i64;
+    let count_before = call.partitions(topic).len() as i64;
     let count = call.options.number("partitions")?.unwrap_or(0);
     let full_assignment = assignment(call)?;
     call.authorize(AdminApi::CreatePartitions, topic)?;
     // `--replica-assignment` also lists the partitions that exist.
-    let new_assignment = full_assignment.get(before as usize..).unwrap_or_default();
+    let new_assignment = full_assignment.get(count_before as usize..).unwrap_or_default();
     let replica_counts: Vec<usize> = new_assignment.iter().map(Vec::len).collect();
-    check_new_partitions(
-        topic,
-        count,
-        (!full_assignment.is_empty()).then_some(&replica_counts),
-        call.image(),
-    )
-    .map_err(JavaException::from_refusal)?;
+    let is_manual = !full_assignment.is_empty();
+    check_new_partitions(topic, count, is_manual.then_some(&replica_counts), call.image())
+        .map_err(JavaException::from_refusal)?;
+    // New partitions get as many replicas as the first one. The number is only needed for the error message.
     let replication_factor = call
         .state(&call.partitions(topic)[0])
         .map_or(0, |(_, state)| state.replicas.len());
@@ -135,10 +138,9 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
             .split(':')
             .map(|id| id.trim().parse().map_err(|_| not_a_number(id.trim())));
         let ids = ids.collect::<Result<Vec<i64>, _>>()?;
-        if let Some(index) = (1..ids.len()).find(|index| ids[..*index].contains(&ids[*index])) {
+        if let Some(duplicate) = first_duplicate(&ids) {
             return Err(JavaException::failed(&format!(
-                "Partition replica lists may not contain duplicate entries: {}",
-                ids[index]
+                "Partition replica lists may not contain duplicate entries: {duplicate}"
             ))
             .into());
         }

@@ -27,6 +27,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
 
     let filters = call.options.among(FILTERS);
     let only_overrides = call.options.has("topics-with-overrides");
+    // The first leader that is down although the metadata does not say so yet. It gets a note at the end.
     let mut dead_leader = None;
     for topic in &topics {
         call.authorize(AdminApi::DescribeTopicConfigs, topic)?;
@@ -40,8 +41,10 @@ pub(super) fn describe(call: &Call) -> Outcome {
         let overrides = joined(overrides.map(|config| format!("{}={}", config.name, config.value)), ",");
         let states = partitions
             .iter()
-            .filter_map(|partition| Some((partition.index, call.state(partition)?.1)));
-        if filters.is_empty() && !(only_overrides && overrides.is_empty()) {
+            .filter_map(|partition| call.state(partition).map(|(_, state)| (partition.index, state)));
+        // A filter prints only partitions, and `--topics-with-overrides` only the summaries of topics that have some.
+        let prints_summary = filters.is_empty() && (!only_overrides || !overrides.is_empty());
+        if prints_summary {
             let id = uuid(topic);
             let count = partitions.len();
             let factor = states.clone().next().map_or(0, |(_, first)| replication_factor(first));
@@ -54,6 +57,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
         }
 
         for (index, state) in states {
+            // Clients are not told about a fenced broker, so it does not show as the leader.
             let leader = state.leader.filter(|leader| call.unfenced().contains(leader));
             dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_alive((*leader).into())));
             let passes = |filter: &&str| match *filter {
@@ -88,6 +92,7 @@ fn replication_factor(state: &PartitionState) -> usize {
     state.replicas.len().saturating_sub(state.adding.len())
 }
 
+/// Formats the broker lists of a partition's line: replicas, ISR, any reassignment, and eligible leader replicas.
 fn replicas(call: &Call, state: &PartitionState) -> String {
     let mut lists = vec![("Replicas", &*state.replicas), ("Isr", &state.isr)];
     if state.is_reassigning() {

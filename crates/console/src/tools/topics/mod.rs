@@ -52,19 +52,22 @@ fn report(call: &Call, thrown: &JavaException) -> i32 {
     1
 }
 
+/// Runs `kafka-topics`. `--topic` is a regular expression, except with `--create`.
 fn run(call: &mut Call) -> Outcome {
     let action = check(call)?;
     call.connect()?;
     match action {
         "create" => create::create(call),
         "list" => {
-            // `false`: for a list, it is no error if `--topic` matches nothing.
-            call.out(&chosen(call, false)?.join("\n"));
+            let must_exist = false;
+            call.out(&chosen(call, must_exist)?.join("\n"));
             Ok(())
         }
         "describe" => describe::describe(call),
+        // `--alter` or `--delete`
         _ => {
-            let topics = chosen(call, true)?;
+            let must_exist = true;
+            let topics = chosen(call, must_exist)?;
             call.need_controller(if action == "alter" {
                 "createPartitions"
             } else {
