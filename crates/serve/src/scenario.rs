@@ -47,7 +47,8 @@ fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, ServeErr
 /// override.
 pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, ServeError> {
     let setup = setup_of(text, &[])?;
-    // If the clients create all topics, overrides of topic settings would have no effect, and are refused.
+    // If the clients create all topics, overrides of topic settings would have no effect, and are refused. An override
+    // of who creates the topics can change that.
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
         || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
 
@@ -55,6 +56,7 @@ pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, S
     for change in changes {
         let (name, value) = parse_override(change, creates_topics)
             .map_err(|reason| ServeError::InvalidInput(format!("{change}: {reason}")))?;
+        // The last override of a setting wins.
         settings.retain(|(other, _)| other != name);
         settings.push((name.to_owned(), value.to_owned()));
     }

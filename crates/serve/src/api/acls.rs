@@ -51,7 +51,9 @@ fn admit(api: AdminApi, cx: &Context) -> Result<(), AdminOutcome> {
             "No Authorizer is configured on the broker",
         ));
     }
-    let operation = api.permission().0.name().to_ascii_uppercase();
+    let (operation, _) = api.permission();
+    let operation = operation.name().to_ascii_uppercase();
+    // The permission is on the cluster, so it needs no resource name.
     (cx.authorize(api, "")).map_err(|_| {
         refusal(
             ResponseError::ClusterAuthorizationFailed,
@@ -69,6 +71,7 @@ fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
     let pattern = PatternType::ALL
         .into_iter()
         .find(|kind| *kind as i8 + ANY == filter.pattern_type_filter);
+    // A filter without a name matches any name, so the ACL's own stands in.
     let name = filter.resource_name_filter.as_deref().unwrap_or(&acl.name);
     pattern.is_some_and(|pattern| pattern.selects(name, acl))
         && code_matches(filter.resource_type_filter, type_code(acl.resource_type))
@@ -98,6 +101,7 @@ fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Admin
     Ok(())
 }
 
+/// Handles DescribeAcls: lists the ACLs that match the filter, grouped by resource.
 pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> TranslatedRequest<DescribeAclsResponse> {
     // The request has the same fields as a filter of DeleteAcls, so both share the code that matches ACLs.
     let filter = DeleteAclsFilter::default()
@@ -110,8 +114,9 @@ pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Transla
         .with_permission_type(request.permission_type);
     TranslatedRequest::new([], move |_, cx| {
         let response = DescribeAclsResponse::default();
-        // The codes have no upper limit here. One that is too high matches no ACL.
-        if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx).and(check_filter(&filter, [i8::MAX; 4])) {
+        // Unlike DeleteAcls, this accepts a type or operation code that is too high. It matches no ACL.
+        let highest_codes = [i8::MAX; 4];
+        if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx).and(check_filter(&filter, highest_codes)) {
             return Ok(response.with_error_code(error).with_error_message(message));
         }
         let mut resources: BTreeMap<_, Vec<AclDescription>> = BTreeMap::new();
@@ -144,6 +149,7 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
     let operation = AclOperation::ALL
         .into_iter()
         .find(|one| operation_code(*one) == wanted.operation)?;
+    // `Acl::allow` supplies only the operation and the resource, so its user is left empty.
     let acl = Acl {
         principal: shared(&wanted.principal),
         is_prefixed: wanted.resource_pattern_type == PREFIXED,
@@ -154,6 +160,7 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
     // An unknown code would have turned into `LITERAL` or `ALLOW` above.
     let has_known_codes =
         pattern_code(&acl) == wanted.resource_pattern_type && permission_code(&acl) == wanted.permission_type;
+    // A principal has the form `type:name`.
     let has_valid_texts = [&acl.name, &acl.principal, &acl.host]
         .iter()
         .all(|text| (1..=LONGEST).contains(&text.len()))
@@ -162,17 +169,17 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
     (has_known_codes && has_valid_texts && has_valid_name).then_some(acl)
 }
 
+/// Handles CreateAcls: forwards each valid ACL to the controller, and responds with a result for each.
 pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> TranslatedRequest<CreateAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     let invalid_field = || invalid("An ACL has an invalid field.");
-    // A code that is only valid in a filter fails the whole request.
+    // The codes up to `ANY`, and the pattern types below `LITERAL`, are unknown or only valid in a filter. One of them
+    // fails the whole request.
     let is_filter = |creation: &AclCreation| {
         creation.resource_pattern_type < LITERAL
-            || creation
-                .resource_type
-                .min(creation.operation)
-                .min(creation.permission_type)
-                <= ANY
+            || creation.resource_type <= ANY
+            || creation.operation <= ANY
+            || creation.permission_type <= ANY
     };
     let has_filter = request.creations.iter().any(is_filter);
     let changes = request.creations.iter().map(|wanted| {
@@ -181,7 +188,8 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Translated
             return Err(invalid_field());
         }
         let acl = new_acl(wanted).ok_or_else(invalid_field)?;
-        Ok(altering(&acl, true))
+        let is_added = true;
+        Ok(altering(&acl, is_added))
     });
     let validate_only = false;
     forward_all(changes, validate_only, |outcomes, _| {
@@ -194,6 +202,7 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Translated
     })
 }
 
+/// Handles DeleteAcls: asks the controller to remove the ACLs that match a filter, and lists them for each filter.
 pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> TranslatedRequest<DeleteAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     // Each ACL is reported only under the first filter that matches, so the response never lists more ACLs than exist.
@@ -204,7 +213,9 @@ pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Translated
     };
     let found: Vec<Result<_, AdminOutcome>> = request.filters.iter().map(found).collect();
     // Request the removal of each ACL that a valid filter has matched. The outcomes come back in the same order.
-    let changes = Vec::from_iter(found.iter().flatten().flatten().map(|acl| Ok(altering(acl, false))));
+    let matched_acls = found.iter().flatten().flatten();
+    let is_added = false;
+    let changes = Vec::from_iter(matched_acls.map(|acl| Ok(altering(acl, is_added))));
     let validate_only = false;
     forward_all(changes, validate_only, move |mut outcomes, _| {
         let mut response = DeleteAclsResponse::default();

@@ -61,7 +61,7 @@ fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<Strin
         "broker.rack" => Some(image.brokers.get(&broker)?.rack.as_deref()?.to_owned()),
         "log.dirs" => Some(log_dir(cx.node_id(broker).0)),
         "listeners" | "advertised.listeners" => Some(format!("PLAINTEXT://{}:{}", cx.host(), cx.port(broker))),
-        // The setting has the roles of the controllers. If they have no other role, a broker is only a broker.
+        // The simulator's setting describes the controllers. If they are dedicated, this node is only a broker.
         "process.roles" => Some(Setting::PROCESS_ROLES.read(setup)).map(|roles| match &*roles {
             "controller" => "broker".to_owned(),
             _ => roles,
@@ -69,7 +69,8 @@ fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<Strin
         "authorizer.class.name" => cx
             .permissions()
             .map(|_| "org.apache.kafka.metadata.authorizer.StandardAuthorizer".to_owned()),
-        // A topic or group setting with the same name is a client config, so only settings of the whole run count.
+        // A topic or group setting with the same name is a client config, so only settings of the whole run count. The
+        // file would not list one that has its default.
         _ => Setting::find(name)
             .filter(|setting| setting.scope() == Scope::Run)
             .and_then(|setting| Some(setting.read(setup)).filter(|value| *value != setting.default())),
@@ -86,6 +87,7 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         value: "null".to_owned(),
         synonyms: Vec::new(),
     };
+    // The sources of dynamic configs, each with the resource that the metadata stores them under.
     let stored = [
         ("DYNAMIC_BROKER_CONFIG", format!("brokers/{id}")),
         ("DYNAMIC_DEFAULT_BROKER_CONFIG", "brokers/".to_owned()),
@@ -93,7 +95,8 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
     // The cluster-wide defaults have only the second source.
     let stored = if id.is_empty() { &stored[1..] } else { &stored[..] };
 
-    // Add the configs that the engine lacks: those of the table, and unknown names that were stored.
+    // Add the configs that the engine lacks, each with its default: those of `broker_configs.txt`, and unknown names
+    // that were stored. `null` stands for no value.
     let mut others = Vec::from_iter(table().map(|own| (own.name, own.default)));
     for (name, _) in stored.iter().flat_map(|(_, resource)| image.configs.of(resource)) {
         if definition(name).is_none() && others.iter().all(|(other, _)| *other != name) {
@@ -112,7 +115,8 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         });
     }
 
-    // Synonyms are in order of precedence: dynamic, static, default. The first one gives the value.
+    // Insert each static value among the synonyms, unless it is there. They are in order of precedence: dynamic,
+    // static, default. The first one gives the value.
     for config in &mut configs {
         let name = &config.name;
         let synonyms = &mut config.synonyms;
@@ -129,7 +133,7 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
         }
     }
 
-    // Kafka lists the `UNLISTED` configs only where they are set.
+    // The cluster-wide defaults list only what is set. A broker lists everything, except unset `UNLISTED` configs.
     configs.retain(|config| match id {
         "" => config.source().starts_with("DYNAMIC"),
         _ => !config.is_default() || !UNLISTED.iter().any(|end| config.name.ends_with(end)),
@@ -141,6 +145,7 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
 /// controller does the remaining checks.
 pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), AdminOutcome> {
     let set = changes.iter().filter(|(_, change)| *change != ConfigChange::Delete);
+    // Lists the configs that are being set and for which `is_wrong` holds. `None` if there are none.
     let names_where = |is_wrong: &dyn Fn(&str) -> bool| {
         let names = Vec::from_iter(set.clone().map(|(name, _)| &**name).filter(|name| is_wrong(name)));
         (!names.is_empty()).then(|| names.join(", "))
@@ -150,7 +155,7 @@ pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context
             .iter()
             .any(|start| name.starts_with(start))
     };
-    // The table has the configs that the engine lacks. Its dynamic ones can be set only for a single broker.
+    // `table()` has the configs that the engine lacks. Its dynamic ones can be set only for a single broker.
     let per_broker = Vec::from_iter(table().filter(|config| config.is_dynamic).map(|config| config.name));
     let needs_broker_id =
         |name: &str| per_broker.contains(&name) || name.starts_with("listener.name.") && name.contains(".ssl.");
@@ -166,6 +171,7 @@ pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context
         return Err(invalid(&format!("{start}: [{names}]")));
     }
 
+    // The size of a thread pool may change only so far from its current value.
     let image = cx.world.metadata();
     let setup = cx.world.setup();
     let current = ConfigSources { image, setup }.of_broker(id);

@@ -13,6 +13,7 @@ use kafka_protocol::messages::{
 use partitura_engine::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode};
 use partitura_engine::wire::{self, ExternalRequest, GroupProtocol, MemberAssignment};
 
+/// Handles JoinGroup. The response names the chosen protocol, and gives the leader each member's subscription.
 pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedRequest<JoinGroupResponse> {
     let is_consumer = request.protocol_type == *CONSUMER_PROTOCOL_TYPE;
     let protocols = request.protocols.iter().map(|protocol| GroupProtocol {
@@ -33,6 +34,7 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedReq
         protocols: protocols.collect(),
         client_id: cx.state.client_id.clone(),
         protocol_type: shared(&request.protocol_type),
+        // Clients know `MEMBER_ID_REQUIRED` from version 4 (KIP-394).
         requires_known_member_id: cx.version >= 4,
     };
     TranslatedRequest::new(
@@ -43,14 +45,15 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedReq
                 .with_error_code(joined.error as i16)
                 .with_member_id(text(&joined.member));
             let Some(protocol) = &joined.protocol else {
-                // The name can be null only from version 7 on.
+                // Without a protocol, its name is null from version 7 on, and empty before.
                 return Ok(response.with_protocol_name((cx.version < 7).then(Default::default)));
             };
             let response = response
                 .with_generation_id(joined.generation.cast_signed())
                 .with_protocol_type(Some(request.protocol_type))
                 .with_protocol_name(Some(text(protocol)));
-            // An older static leader cannot skip the assignment, so it must not learn that it leads (KIP-814).
+            // A static leader that rejoins must not assign again. Before version 9 it cannot be told to skip that, so
+            // it must not learn that it leads (KIP-814).
             if joined.skip_assignment && cx.version < 9 {
                 return Ok(response);
             }
@@ -68,6 +71,8 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> TranslatedReq
     )
 }
 
+/// Handles SyncGroup: passes on the leader's assignments, and responds with the member's own. A request that names
+/// another protocol than its group's is refused.
 pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> TranslatedRequest<SyncGroupResponse> {
     let is_inconsistent = match (&request.protocol_type, &request.protocol_name) {
         (Some(kind), Some(name)) => cx.group(&request.group_id).is_some_and(|group| {
@@ -116,6 +121,7 @@ pub(super) fn heartbeat(request: HeartbeatRequest, _: &mut Context) -> Translate
     })
 }
 
+/// Handles LeaveGroup, with one request to the simulated coordinator for each member.
 pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> TranslatedRequest<LeaveGroupResponse> {
     // Before version 3, a request is for one member, and its response has only one error code.
     let members = if cx.version < 3 {

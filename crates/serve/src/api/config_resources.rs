@@ -17,6 +17,8 @@ const CLIENT_METRICS: i8 = 16;
 pub(super) const GROUP: i8 = 32;
 pub(super) const ALL_TYPES: [i8; 5] = [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP];
 
+/// Handles ListConfigResources: lists the topics, the brokers, and the groups that have configs. An empty list of types
+/// asks for all.
 pub(super) fn list(
     request: ListConfigResourcesRequest,
     _: &mut Context,
@@ -39,7 +41,7 @@ pub(super) fn list(
         let brokers = (image.brokers.keys()).map(|id| (BROKER, cx.node_id(*id).0.to_string().into()));
         // This list also includes topics that the client is not authorized to describe.
         let topics = cx.world.metadata().topics.values().map(|own| (TOPIC, text(&own.name)));
-        // Version 0 lists only client metrics resources.
+        // Version 0 lists only client metrics resources, of which there are none here.
         let is_wanted = |kind: &i8| cx.version > 0 && (types.is_empty() || types.contains(kind));
         let wanted = groups.chain(brokers).chain(topics).filter(|(kind, _)| is_wanted(kind));
         let resource = |(kind, name)| {

@@ -70,8 +70,8 @@ fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) 
 
 /// Returns all configs of the resource of type `kind`, or the error code and message for the client.
 fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Result<Vec<DescribedConfig>, AdminOutcome> {
-    let (api, ..) = AdminApi::for_configs(&resource(kind, name));
-    cx.authorize(api, name).map_err(|error| (error as i16, None))?;
+    let (describe_api, ..) = AdminApi::for_configs(&resource(kind, name));
+    cx.authorize(describe_api, name).map_err(|error| (error as i16, None))?;
     match kind {
         TOPIC => {
             let wrong = |why| {
@@ -100,6 +100,8 @@ fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Resu
     }
 }
 
+/// Handles DescribeConfigs, with a result for each resource. An empty list of keys asks for all configs. Resources
+/// beyond the server's limits are left out.
 pub(super) fn describe(
     mut request: DescribeConfigsRequest,
     _: &mut Context,
@@ -148,7 +150,8 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
         "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
     ];
     let mut others = ConfigDefinition::of_topics().chain(ConfigDefinition::of_groups());
-    // The config's type, and whether it is dynamic. The configs of topics and groups all are.
+    // The config's type, and whether it is dynamic, which all configs of topics and groups are. An unknown config has
+    // no type, and is read-only.
     let definition = match kind {
         BROKER => broker_configs::definition(&config.name),
         _ => others.find(|own| own.name == config.name).map(|own| (own.kind, true)),
@@ -180,9 +183,9 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
 
 /// Returns the documentation of a config, taken from the matching setting of the simulator.
 fn documentation(name: &str) -> StrBytes {
-    // A broker's default for a topic config has another name than that config, and the simulator's setting can have
-    // either, or the prefix `log.` or `group.`. The first of `names` that exists wins.
+    // If `name` is a broker's default for a topic config, this is the name of that config. Otherwise it is `name`.
     let of_topic = ConfigDefinition::from_synonym(name).map_or(name, |own| own.name);
+    // The names that the simulator's setting may have. The first that exists wins.
     let names = [
         format!("log.{of_topic}"),
         name.to_owned(),
@@ -224,6 +227,7 @@ fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &
             (SET, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
                 ConfigChange::Set("(hidden)".into())
             }
+            // The controller accepts any text after `by_duration:`, so the duration is checked here.
             (SET, Some(value))
                 if *kind == GROUP
                     && value.starts_with("by_duration:")
@@ -232,6 +236,7 @@ fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &
                 return Err((ResponseError::InvalidConfig.code(), None));
             }
             (SET, Some(value)) => ConfigChange::Set(shared(value)),
+            // A sensitive config is a password or has an unknown name, so it is not a list.
             (APPEND | SUBTRACT, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
                 return Err((ResponseError::InvalidConfig.code(), None));
             }
@@ -247,6 +252,7 @@ fn alteration((kind, name, configs): &ResourceChanges, replaces_all: bool, cx: &
         GROUP if name.is_empty() => return Err(invalid("Default group resources are not allowed.")),
         // Without the permission, the request is forwarded unchecked, and is refused there.
         BROKER if cx.authorize(AdminApi::AlterClusterConfigs, "").is_ok() => {
+            // The two strings are parts of the error messages.
             check_broker_id(name, ("Node", ""), cx)?;
             broker_configs::check(name, &changes, cx)?;
         }

@@ -51,11 +51,12 @@ fn subscription(
     let by_member = &mut cx.state.subscriptions.0;
     let member = request.member_id.as_str();
     let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
-    // A negative epoch means that the member leaves.
+    // There is nothing to resolve for a member that leaves (a negative epoch), or that has never subscribed.
     if request.member_epoch < 0 || !(has_subscription || by_member.contains_key(member)) {
         by_member.remove(member);
         return Ok(None);
     }
+    // A connection remembers only so many members, so a new one evicts another.
     if by_member.len() >= MAX_MEMBERS && !by_member.contains_key(member) {
         by_member.pop_first();
     }
@@ -134,6 +135,7 @@ pub(super) fn heartbeat(
         Err(error) => {
             return refused(
                 ResponseError::InvalidRegularExpression,
+                // The error quotes the pattern, and strings on the wire have a length limit.
                 error.to_string().chars().take(1_000).collect(),
             );
         }
@@ -186,6 +188,7 @@ pub(super) fn heartbeat(
             });
             Ok(ConsumerGroupHeartbeatResponse::default()
                 .with_error_code(reply.error as i16)
+                // A member that joins gets this error if the group uses the classic protocol.
                 .with_error_message((joins && reply.error == ErrorCode::GroupIdNotFound).then(|| IS_CLASSIC.into()))
                 .with_member_id((reply.error == ErrorCode::None).then(|| text(&reply.member)))
                 .with_member_epoch(reply.member_epoch)

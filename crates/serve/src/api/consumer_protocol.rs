@@ -45,6 +45,7 @@ pub(super) fn subscription(bytes: &Bytes, is_consumer: bool, cx: &Context) -> Su
                     .map(|entry| (cx.topic(&entry.topic), &entry.partitions)),
             )
             .into(),
+        // The wire format has one generation, which also serves as that of the last assignment.
         assigned_in: optional(decoded.generation_id),
         generation: optional(decoded.generation_id),
         bytes: Some(bytes[..].into()),

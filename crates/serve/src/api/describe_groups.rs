@@ -19,6 +19,7 @@ use partitura_engine::wire::{AdminApi, ExternalRequest, GroupDescription, Member
 /// The host reported for every group member, because the simulated brokers do not know client addresses.
 pub(super) const CLIENT_HOST: &str = "/127.0.0.1";
 
+/// Handles ListGroups. An empty filter matches every state or type.
 pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> TranslatedRequest<ListGroupsResponse> {
     TranslatedRequest::new([ExternalRequest::ListGroups], move |mut responses, _| {
         let passes = |filter: &[StrBytes], value: &str| {
@@ -71,6 +72,7 @@ fn not_found(group: &str, kind: &str, exists: bool) -> StrBytes {
     }
 }
 
+/// Handles DescribeGroups, which finds only groups of the classic protocol.
 pub(super) fn describe_classic(
     request: DescribeGroupsRequest,
     _: &mut Context,
@@ -79,7 +81,7 @@ pub(super) fn describe_classic(
         let mut response = DescribeGroupsResponse::default();
         for id in request.groups {
             let found = next!(responses, DescribeGroups);
-            // For a group that was found, the message says that it has the wrong type.
+            // The message for `GroupIdNotFound`. If the group exists, it says that the type is wrong.
             let message = Some(not_found(&id, "classic", found.is_ok()));
             let described = DescribedGroup::default().with_group_id(id);
             response.groups.push(match of_type(found, "classic") {
@@ -155,6 +157,7 @@ pub(super) fn visible(
     kind: &str,
     cx: &Context,
 ) -> Result<Box<GroupDescription>, (ErrorCode, Option<StrBytes>)> {
+    // The message for `GroupIdNotFound`. If the group exists, it says that the type is wrong.
     let message = not_found(id, kind, found.is_ok());
     match of_type(found, kind) {
         _ if id.is_empty() => Err((ErrorCode::InvalidGroupId, None)),
@@ -166,6 +169,7 @@ pub(super) fn visible(
     }
 }
 
+/// Handles ConsumerGroupDescribe, which finds only groups of the consumer protocol (KIP-848).
 pub(super) fn describe_consumer(
     request: ConsumerGroupDescribeRequest,
     _: &mut Context,
@@ -197,6 +201,7 @@ pub(super) fn describe_consumer(
 /// The wire code for a member that uses the consumer protocol, as opposed to the classic one.
 const CONSUMER_MEMBER_TYPE: i8 = 1;
 
+/// Describes a member of a KIP-848 group, with its current and its target assignment.
 fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member {
     let assignment = |partitions: &[PartitionId]| {
         let topics = by_topic(partitions).into_iter().map(|(topic, indexes)| {
@@ -207,7 +212,7 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
         });
         consumer::Assignment::default().with_topic_partitions(topics.collect())
     };
-    let (epoch, target) = member.target.clone().unwrap_or_default();
+    let (member_epoch, target) = member.target.clone().unwrap_or_default();
     let topics = member
         .subscription
         .iter()
@@ -215,7 +220,7 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
     consumer::Member::default()
         .with_member_id(text(&member.member))
         .with_instance_id(member.instance.as_deref().map(text))
-        .with_member_epoch(epoch)
+        .with_member_epoch(member_epoch)
         .with_client_id(client_id(member, cx))
         .with_client_host(CLIENT_HOST.into())
         .with_subscribed_topic_names(topics.map(|topic| cx.topic_name(*topic)).collect())
@@ -224,6 +229,7 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
         .with_member_type(CONSUMER_MEMBER_TYPE)
 }
 
+/// Handles DeleteGroups. A group that is listed twice is deleted once, and gets one result.
 pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> TranslatedRequest<DeleteGroupsResponse> {
     keep_last(&mut request.groups_names, GroupId::clone);
     let deletions = Vec::from_iter(

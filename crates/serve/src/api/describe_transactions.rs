@@ -129,6 +129,7 @@ pub(super) fn list(request: ListTransactionsRequest, _: &mut Context) -> Transla
                 .with_producer_id(transaction.producer_id.cast_signed().into())
                 .with_transaction_state(transaction.state.name().into())
         });
+        // The response lists the filters that name no state. Kafka also has `PASSING_STATES`, which the engine lacks.
         let known = [&TransactionState::ALL.map(TransactionState::name)[..], &PASSING_STATES].concat();
         let unknown = states.iter().filter(|state| !known.contains(&state.as_str()));
         Ok(response
@@ -150,6 +151,7 @@ pub(super) fn write_markers(
             producer_id: requested.producer_id.0.cast_unsigned(),
             epoch: requested.producer_epoch.cast_unsigned(),
             commit: requested.transaction_result,
+            // The engine's epochs are unsigned, so a negative one becomes the oldest.
             coordinator_epoch: requested.coordinator_epoch.try_into().unwrap_or(0),
         };
         let topics = requested.topics.iter();

@@ -32,7 +32,10 @@ fn is_label(text: &str) -> bool {
     text.starts_with(is_plain) && text.ends_with(is_plain) && text.chars().all(|c| is_plain(c) || "-.".contains(c))
 }
 
+/// Handles ApiVersions: lists the supported APIs, and for each feature its finalized level and the range of levels that
+/// this broker supports.
 pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> TranslatedRequest<ApiVersionsResponse> {
+    // From version 3 on, a client must give a valid name and version of its software (KIP-511).
     if cx.version >= 3 && !(is_label(&request.client_software_name) && is_label(&request.client_software_version)) {
         return TranslatedRequest::answered(
             ApiVersionsResponse::default().with_error_code(ErrorCode::InvalidRequest as i16),
@@ -41,17 +44,18 @@ pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Tra
     TranslatedRequest::new([ExternalRequest::ApiVersions], |mut responses, cx| {
         let (epoch, levels) = next!(responses, ApiVersions);
         let mut response = versions();
-        let version = cx.world.broker_of(cx.state.endpoint.broker).map(Broker::version);
+        let kafka_version = cx.world.broker_of(cx.state.endpoint.broker).map(Broker::version);
         response.finalized_features_epoch = epoch.cast_signed();
         for feature in Feature::ALL {
             let name = feature.name();
             let level = levels.of(feature).into();
+            // Level 0 means that the feature is off.
             if level > 0 {
                 let finalized = FinalizedFeatureKey::default().with_name(name.into());
                 let finalized = finalized.with_min_version_level(level).with_max_version_level(level);
                 response.finalized_features.push(finalized);
             }
-            let (min_version, max_version) = version.unwrap_or_default().supported(feature).into_inner();
+            let (min_version, max_version) = kafka_version.unwrap_or_default().supported(feature).into_inner();
             // Before version 4, a client cannot read a range that begins at 0.
             if max_version > 0 && (min_version > 0 || cx.version >= 4) {
                 let supported = SupportedFeatureKey::default().with_name(name.into());
@@ -71,7 +75,7 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
     cx.authorize(AdminApi::UpdateFeatures, "")?;
     let mut by_type: BTreeMap<usize, BTreeMap<String, u8>> = BTreeMap::new();
     for update in &request.feature_updates {
-        // The wire codes of the upgrade types begin at 1.
+        // On the wire, 1 is an upgrade, 2 a safe downgrade and 3 an unsafe one. Version 0 has only `allow_downgrade`.
         let type_code = if cx.version == 0 {
             1 + i8::from(update.allow_downgrade)
         } else {
@@ -89,11 +93,9 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
     }
     let update = |(type_code, wanted): (usize, BTreeMap<String, u8>)| {
         let kind = UpgradeType::ALL[type_code - 1];
-        if let Some((_, why)) = cx
-            .world
-            .refused_features(kind, &wanted)
-            .and_then(|mut all| all.pop_first())
-        {
+        // Only the first refused feature is reported.
+        let refused = cx.world.refused_features(kind, &wanted);
+        if let Some((_, why)) = refused.and_then(|mut reasons| reasons.pop_first()) {
             return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
         }
         let levels = (wanted.iter()).filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
@@ -106,6 +108,7 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
     by_type.into_iter().map(update).collect()
 }
 
+/// Handles UpdateFeatures: forwards the updates to the controller. The first error becomes that of the whole response.
 pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> TranslatedRequest<UpdateFeaturesResponse> {
     let response_with = |(error, message)| {
         UpdateFeaturesResponse::default()

@@ -29,6 +29,8 @@ fn isolation(level: i8) -> Result<IsolationLevel, String> {
     }
 }
 
+/// Handles Fetch. The server keeps the client's fetch session (KIP-227), so the simulated broker always gets a full
+/// fetch. A malformed request closes the connection.
 pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRequest<FetchResponse> {
     let mut wanted = request.topics.iter().flat_map(|topic| &topic.partitions);
     let isolation = match isolation(request.isolation_level) {
@@ -45,7 +47,8 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
     // If a partition is listed twice, its last entry counts.
     keep_last_of_all(lists, |own| own.partition);
 
-    // Only a follower sets a replica id, and a real client is never a follower.
+    // Only a follower sets a replica id, and a real client is never one. Such a fetch does not wait for records,
+    // because its partitions get `NOT_LEADER_OR_FOLLOWER`.
     let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
     // An incremental fetch is expanded to all partitions of its session. A new session gets its id from the time, so
     // that it is unlikely to match a session of an earlier connection.
@@ -90,6 +93,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         let fetched = next!(responses, Fetch);
         let mut response =
             FetchResponse::default().with_throttle_time_ms(fetched.throttle_ms.try_into().unwrap_or(i32::MAX));
+        // The results are in the order of the requested partitions.
         let mut results = fetched.partitions.iter();
         // A throttled fetch has no partitions, and then the response lists no topics.
         let topics = if fetched.partitions.is_empty() {
@@ -98,6 +102,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
             request.topics
         };
         for topic in topics {
+            // The request names the topic by an id that is unknown or deleted.
             let is_gone = has_topic_ids
                 && cx
                     .topic_by_uuid(topic.topic_id)
@@ -182,6 +187,7 @@ fn first_version_with(timestamp: i64) -> i16 {
     }
 }
 
+/// Handles ListOffsets. A negative timestamp is a sentinel that selects an offset, such as -1 for the latest.
 pub(super) fn list_offsets(
     mut request: ListOffsetsRequest,
     cx: &mut Context,
@@ -229,6 +235,7 @@ pub(super) fn list_offsets(
                 }
                 result
                     .with_error_code(match listed.error {
+                        // `OFFSET_NOT_AVAILABLE` came with version 5.
                         ErrorCode::OffsetNotAvailable if cx.version < 5 => ErrorCode::LeaderNotAvailable as i16,
                         error => error as i16,
                     })
@@ -238,6 +245,7 @@ pub(super) fn list_offsets(
                         -1
                     })
                     .with_timestamp(cx.millis(listed.timestamp))
+                    // The leader epoch came with version 4.
                     .with_leader_epoch(if cx.version >= 4 {
                         or_minus_one(listed.leader_epoch)
                     } else {
@@ -252,6 +260,7 @@ pub(super) fn list_offsets(
     })
 }
 
+/// Handles OffsetForLeaderEpoch: returns where each requested leader epoch ends, or -1 if that is unknown.
 pub(super) fn offset_for_leader_epoch(
     request: OffsetForLeaderEpochRequest,
     cx: &mut Context,

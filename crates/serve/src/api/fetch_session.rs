@@ -55,6 +55,7 @@ impl FetchSessions {
         let (id, mut session) = match (request.session_epoch, earlier) {
             (FINAL_EPOCH, _) => return Ok(0),
             (INITIAL_EPOCH, _) => {
+                // Take the first free id from `fresh_id` on, and wrap around to 1. The id 0 means no session.
                 let mut ids = (fresh_id.max(1)..=i32::MAX).chain(1..);
                 (ids.find(|id| !self.0.contains_key(id)).unwrap_or(1), Session::default())
             }
@@ -89,12 +90,9 @@ impl FetchSessions {
         };
         let topics = request.topics.iter();
         let new = topics.flat_map(|topic| topic.partitions.iter().filter(move |own| is_new(topic, own)));
-        self.0.len() < MAX_SESSIONS
-            && cached + new.count() <= MAX_PARTITIONS
-            && request
-                .topics
-                .iter()
-                .all(|topic| topic.topic.len() <= LONGEST_TOPIC_NAME)
+        // The session keeps the topic names, so their length is limited too.
+        let is_short = |topic: &FetchTopic| topic.topic.len() <= LONGEST_TOPIC_NAME;
+        self.0.len() < MAX_SESSIONS && cached + new.count() <= MAX_PARTITIONS && request.topics.iter().all(is_short)
     }
 
     /// Caches the offsets in a fetch response, and removes the unchanged partitions from it unless it is the first
@@ -118,7 +116,9 @@ impl FetchSessions {
             let name = &topic.topic;
             let topic_id = topic.topic_id;
             topic.partitions.retain(|data| {
-                session.maybe_update_response_data(&(name.clone(), topic_id, data.partition_index), data) || is_first
+                // This also caches the offsets, so it must run for the first response, too.
+                let key = (name.clone(), topic_id, data.partition_index);
+                session.maybe_update_response_data(&key, data) || is_first
             });
         }
         response.responses.retain(|topic| !topic.partitions.is_empty());
@@ -128,12 +128,14 @@ impl FetchSessions {
 impl Session {
     /// Advances the epoch, adds or updates the partitions that the request lists, and removes those that it forgets.
     fn update(&mut self, request: &FetchRequest) {
+        // The epoch wraps around to 1, because 0 opens a session.
         self.next_epoch = self.next_epoch.checked_add(1).unwrap_or(1);
         for topic in &request.topics {
             // A copy, so that the session does not keep the bytes of the request alive.
             let name = TopicName(text(&topic.topic));
             for wanted in &topic.partitions {
                 let key = (name.clone(), topic.topic_id, wanted.partition);
+                // A new partition is fetched last.
                 let cached = self.partitions.entry(key).or_insert_with(|| {
                     self.last_fetch_order += 1;
                     Cached {
@@ -169,10 +171,12 @@ impl Session {
     /// Updates the cached offsets of a partition, and returns whether the response must include it
     /// (`CachedPartition.maybeUpdateResponseData`).
     fn maybe_update_response_data(&mut self, key: &Key, data: &PartitionData) -> bool {
+        // Nothing is known of a partition outside the session, so it counts as changed.
         let Some(cached) = self.partitions.get_mut(key) else {
             return true;
         };
         let has_records = data.records.as_ref().is_some_and(|records| !records.is_empty());
+        // A partition that returns records is fetched last the next time, so that none starves.
         if has_records {
             self.last_fetch_order += 1;
             cached.fetch_order = self.last_fetch_order;
@@ -180,10 +184,9 @@ impl Session {
         // An error clears the cached offsets, so the next response includes the partition again.
         let offsets = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));
         let has_changed = std::mem::replace(&mut cached.sent_offsets, offsets) != offsets;
-        has_records
-            || has_changed
-            || offsets.is_none()
-            || data.preferred_read_replica.0 >= 0
-            || data.diverging_epoch.epoch >= 0
+        let has_error = data.error_code != 0;
+        let names_other_replica = data.preferred_read_replica.0 >= 0;
+        let has_diverged = data.diverging_epoch.epoch >= 0;
+        has_records || has_changed || has_error || names_other_replica || has_diverged
     }
 }

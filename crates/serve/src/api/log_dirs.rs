@@ -17,6 +17,7 @@ use partitura_engine::server::broker::{Broker, log_dir};
 use partitura_engine::wire::AdminApi;
 use std::collections::BTreeMap;
 
+/// Handles DescribeLogDirs: lists the size of each requested replica in the one log directory of this broker.
 pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> TranslatedRequest<DescribeLogDirsResponse> {
     TranslatedRequest::new([], move |_, cx| {
         if let Err(error) = cx.authorize(AdminApi::DescribeLogDirs, "") {
@@ -62,6 +63,7 @@ pub(super) fn alter(
             cx.authorize(AdminApi::AlterReplicaLogDirs, "")?;
             match cx.replica(topic, index) {
                 _ if path != log_dir(cx.node_id(cx.state.endpoint.broker).0) => Err(ErrorCode::LogDirNotFound),
+                // Kafka keeps the older error code for this API, for compatibility.
                 Err(ErrorCode::NotLeaderOrFollower) => Err(ErrorCode::ReplicaNotAvailable),
                 found => found.map(drop),
             }

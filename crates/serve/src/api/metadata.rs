@@ -27,14 +27,15 @@ use partitura_engine::wire::{
 };
 use std::collections::BTreeSet;
 
+/// Handles Metadata: lists the unfenced brokers, and the requested topics or else all. If the client allows it, the
+/// broker is asked to create the missing topics.
 pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> TranslatedRequest<MetadataResponse> {
     // In version 0, an empty list asks for all topics.
     let mut wanted = request.topics.filter(|topics| cx.version > 0 || !topics.is_empty());
     let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
     // Before version 12, a topic can be requested only by name.
-    if let Some(topics) =
-        wanted.take_if(|topics| cx.version < 12 && topics.iter().any(|own| has_id(own) || own.name.is_none()))
-    {
+    let is_by_id = |topic: &MetadataRequestTopic| has_id(topic) || topic.name.is_none();
+    if let Some(topics) = wanted.take_if(|topics| cx.version < 12 && topics.iter().any(is_by_id)) {
         let refused = topics.into_iter().map(|own| {
             MetadataResponseTopic::default()
                 .with_error_code(ResponseError::InvalidRequest.code())
@@ -43,7 +44,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
         });
         return TranslatedRequest::answered(MetadataResponse::default().with_topics(refused.collect()));
     }
-    // If any topic in the request has an id, Kafka ignores the topics that have only a name.
+    // If any topic in the request has an id, Kafka ignores the topics that have only a name. Repeats are dropped too.
     let has_ids = wanted.iter().flatten().any(has_id);
     let mut seen = BTreeSet::new();
     if let Some(topics) = &mut wanted {
@@ -55,15 +56,17 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     // The broker gets only the names of the topics to create automatically. It responds with all of its metadata.
     let metadata_request = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
 
-    // An injected error applies only if the request covers its topic, or any topic if it names none.
+    // A test can inject an error into this response. An error for one topic applies if the request covers that topic.
+    // An error without a topic applies unless the request asks for no topics.
     let is_asked = |name: &str| {
         let mut names = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
-        wanted.as_ref().map_or(cx.world.metadata().topic(name).is_some(), |_| {
-            names.any(|own| own.as_str() == name)
-        })
+        match &wanted {
+            None => cx.world.metadata().topic(name).is_some(),
+            Some(_) => names.any(|own| own.as_str() == name),
+        }
     };
-    let names_topics = wanted.as_ref().is_none_or(|topics| !topics.is_empty());
-    let is_for = |error: &InjectedError| error.topic.as_deref().map_or(names_topics, is_asked);
+    let asks_for_topics = wanted.as_ref().is_none_or(|topics| !topics.is_empty());
+    let is_for = |error: &InjectedError| error.topic.as_deref().map_or(asks_for_topics, is_asked);
     let injected = cx.errors.take(messages::ApiKey::Metadata, &cx.state.client_id, is_for);
     let error = injected.clone();
 
@@ -102,7 +105,8 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Translated
     TranslatedRequest { injected, ..call }
 }
 
-/// Puts an injected error into the metadata of a topic, or of one of its partitions.
+/// Puts an error that a test has injected into the metadata of `topic`, unless it is for another topic. An error for
+/// the whole topic hides its partitions. An error for one partition leaves that without a leader.
 fn inject(error: &InjectedError, topic: &mut MetadataResponseTopic) {
     let name = topic.name.as_ref().map(|name| name.as_str());
     if error.topic.as_deref().is_some_and(|wanted| name != Some(wanted)) {
@@ -166,6 +170,7 @@ fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Contex
     let missing = MetadataResponseTopic::default();
     if !wanted.topic_id.is_nil() {
         let id = cx.topic_by_uuid(wanted.topic_id);
+        // The error in case `image` lacks the topic. It omits the topics that the user may not describe.
         let error = if id.is_some() && image.unauthorized.iter().any(|(_, hidden)| *hidden == id) {
             ResponseError::TopicAuthorizationFailed
         } else {
@@ -266,6 +271,7 @@ pub(super) fn describe_topic_partitions(
 
         let mut response = DescribeTopicPartitionsResponse::default();
         let mut capacity = request.response_partition_limit.clamp(1, MAX_DESCRIBED) as usize;
+        // The page begins at the cursor. With an invalid cursor, every topic is listed with its error.
         for name in names
             .into_iter()
             .filter(|name| is_cursor_invalid || *name >= first_topic)
@@ -291,12 +297,13 @@ pub(super) fn describe_topic_partitions(
     })
 }
 
+/// Handles DescribeCluster: lists the brokers, and the fenced ones only on request.
 pub(super) fn describe_cluster(
     request: DescribeClusterRequest,
     _: &mut Context,
 ) -> TranslatedRequest<DescribeClusterResponse> {
     TranslatedRequest::from_image(move |image, cx| {
-        // Endpoint type 1 is a broker, and 2 a controller.
+        // Endpoint type 1 asks for the brokers. Type 2 asks for the controllers, and must be sent to one of them.
         if request.endpoint_type != 1 {
             let error = match request.endpoint_type {
                 2 => ResponseError::MismatchedEndpointType,
@@ -325,6 +332,7 @@ pub(super) fn describe_cluster(
     })
 }
 
+/// Handles FindCoordinator, with one request to the simulated broker for each key.
 pub(super) fn find_coordinator(
     request: FindCoordinatorRequest,
     cx: &mut Context,

@@ -72,12 +72,14 @@ pub(crate) struct TranslatedRequest<R = Bytes> {
 }
 
 impl<R> TranslatedRequest<R> {
+    /// Creates a call that sends `requests` to the simulated broker, and then builds the client's response from their
+    /// responses with `answer`.
     fn new(
         requests: impl IntoIterator<Item = ExternalRequest>,
         answer: impl FnOnce(Responses, &mut Context) -> Result<R, String> + 'static,
     ) -> Self {
         let mut requests = Vec::from_iter(requests);
-        // Even a response that needs no broker waits for one, so that an unresponsive broker answers nothing.
+        // An unresponsive broker must answer nothing. So even a call that needs no broker waits for a harmless request.
         if requests.is_empty() {
             requests.push(ExternalRequest::ApiVersions);
         }
@@ -207,16 +209,19 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
         return Ok(sasl::bare(&frame, cx));
     }
 
+    // The first three fields, in 8 bytes, are the same in every header. They tell how to decode the rest.
     let mut header_start = frame.get(..8).ok_or("the request is shorter than a header")?;
     let api_key = header_start.get_i16();
     let version = header_start.get_i16();
     let correlation_id = header_start.get_i32();
     let key = ApiKey::try_from(api_key).map_err(|()| format!("Kafka has no request with the key {api_key}"))?;
     if cx.users.must_authenticate() {
+        // This refuses a request that the state of the SASL exchange does not allow.
         cx.state.authentication.admit(key, frame.len(), cx.world.now())?;
     }
 
     let header_version = key.request_header_version(version);
+    // A flexible request, whose lengths are varints, has header version 2 (KIP-482).
     let is_flexible = header_version >= 2;
     let header: RequestHeader = guard::decode(&mut frame, header_version, is_flexible)
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
@@ -235,7 +240,8 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Translated
             }
             Ok(call)
         }
-        // A newer client learns the versions from this answer, and asks again (KIP-511).
+        // The client's version is too new. It learns the supported ones from an answer in version 0, and asks again
+        // (KIP-511).
         None if key == ApiKey::ApiVersions => {
             let response = features::versions().with_error_code(ResponseError::UnsupportedVersion.code());
             Ok(TranslatedRequest::answered(frame_of(&response, correlation_id, 0)?))
@@ -252,6 +258,7 @@ fn framed<Q: Request<Response: 'static>>(
     cx: &mut Context,
 ) -> Result<TranslatedRequest, String> {
     let version = cx.version;
+    // A flexible request, whose lengths are varints, has header version 2 (KIP-482).
     let is_flexible = Q::header_version(version) >= 2;
     let request = guard::decode(&mut body, version, is_flexible)?;
     let TranslatedRequest {

@@ -95,6 +95,7 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
                 .with_name(topic.name),
         );
     }
+    // The fields that all requests share. `into_requests` adds the offsets.
     let commit = wire::OffsetCommitRequest {
         group: shared(&request.group_id),
         member: shared(&request.member_id),
@@ -132,6 +133,7 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Translat
                     error => error,
                 } as i16;
             }
+            // The partitions without an error so far are those that the coordinator's result applies to.
             let forwarded = topic
                 .partitions
                 .iter_mut()
@@ -242,6 +244,7 @@ fn offsets_of(
                     result.with_error_code(ErrorCode::TopicAuthorizationFailed as i16)
                 }
                 _ if found.unstable.contains(&id) => result.with_error_code(ErrorCode::UnstableOffsetCommit as i16),
+                // No offset is committed, or the group has an error, which version 1 reports for each partition.
                 None => result.with_error_code(found.error as i16),
                 Some((_, own)) => result
                     .with_committed_offset(own.offset.cast_signed())
@@ -285,7 +288,7 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Translat
                 .collect()
         })
         .collect();
-    // Without topics, the coordinator still looks for the group.
+    // A request without topics still fails for an unknown group, so the coordinator gets one empty deletion.
     let ids = if ids.is_empty() { vec![Vec::new()] } else { ids };
     let deletions = Vec::from_iter(
         ids.iter()
@@ -303,6 +306,7 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Translat
             ) {
                 return Ok(OffsetDeleteResponse::default().with_error_code(error as i16));
             }
+            // The empty deletion has no topic.
             let Some(topic) = topics.next() else { break };
             let partitions = topic.partitions.iter().zip(ids).map(|(own, id)| {
                 let error = if id == UNKNOWN {

@@ -28,6 +28,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
         _ => None,
     };
     let mut produce = ExternalProduce {
+        // With invalid `acks`, every batch is refused below, but the client still needs a response.
         acks: acks.unwrap_or(Acks::Leader),
         timeout_us: micros(request.timeout_ms),
         transaction: None,
@@ -95,8 +96,6 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
                 .record_errors
                 .iter()
                 .filter(|(partition, _)| *partition == appended.partition);
-            // The only other per-record error is an invalid timestamp, which has its own error code. So `InvalidRecord`
-            // means a missing key.
             let partition_name = || {
                 format!(
                     "{}-{}",
@@ -104,6 +103,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
                     appended.partition.index
                 )
             };
+            // `InvalidRecord` means a missing key. The only other error of a single record, an invalid timestamp, has
+            // its own code.
             let message =
                 (appended.error == ErrorCode::InvalidRecord).then(|| key_is_required(partition_name()).into());
             let error = BatchIndexAndErrorMessage::default().with_batch_index_error_message(message);
@@ -120,7 +121,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> TranslatedRe
     call
 }
 
-/// Stores the bytes of a batch, and adds it to the request.
+/// Stores the bytes of a batch, and adds it to `produce`. Refuses a second batch for a partition, and a batch that does
+/// not belong to the same transaction as the others.
 fn add(
     produce: &mut ExternalProduce,
     (partition, mut batch, bytes): (PartitionId, ExternalBatch, &[u8]),

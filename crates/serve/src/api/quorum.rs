@@ -40,6 +40,7 @@ fn metadata_log(cx: &Context) -> Option<PartitionData> {
     let leader = cx.world.quorum_leader()?;
     let replicas = cx.world.quorum_replicas()?;
     let state = |own: &QuorumReplica| {
+        // The time of the last fetch also stands for the time at which the replica was last caught up.
         let fetched_ms = cx.millis(own.fetched_us.map(u64::cast_signed));
         ReplicaState::default()
             .with_replica_id(own.id.cast_signed().into())

@@ -32,6 +32,7 @@ fn check_types<'t>(types: impl Iterator<Item = &'t str>, unknown: ErrorCode) -> 
     let mut seen = BTreeSet::new();
     for kind in types {
         if TYPES.iter().all(|(known, _)| *known != kind) {
+            // Kafka treats an empty type as a malformed request, and not as an unknown type.
             let error = if kind.is_empty() {
                 ErrorCode::InvalidRequest
             } else {
@@ -84,6 +85,8 @@ fn matching(
             return invalid("An exact match needs a name, and the other match types have none.");
         }
     }
+    // Quotas are stored as configs. `entities` parses a resource such as `users/a/clients/b` into its types and
+    // names, and returns `None` for one that has no quotas, such as a topic.
     let resources = image.configs.all().chunk_by(|a, b| a.resource == b.resource);
     let entries = resources.filter_map(|configs| {
         let entity = entities(&configs[0].resource)?;
@@ -132,6 +135,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     let mut parts = Vec::new();
     for (kind, in_resource) in TYPES {
         let own = entry.entity.iter().find(|own| own.entity_type == *kind);
+        // The outer `Option` says whether the entity has this type. The inner one is `None` for the default entity.
         match own.map(|own| own.entity_name.as_deref()) {
             Some(Some("")) => return invalid(format!("Empty {kind} not supported")),
             Some(Some(ip)) if kind == "ip" && ip != "localhost" && ip.parse::<std::net::IpAddr>().is_err() => {
@@ -145,6 +149,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
         }
     }
 
+    // A user's SCRAM credentials are configs of the same resource, and must not be changed as quotas.
     let mut keys = BTreeSet::new();
     if parts.is_empty() {
         return invalid("Invalid empty client quota entity");

@@ -12,8 +12,9 @@ use partitura_engine::base::{ErrorCode, Micros};
 /// unless no handshake is allowed now.
 pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> TranslatedRequest<SaslHandshakeResponse> {
     // After a handshake of version 0, the SASL tokens arrive without a Kafka request header.
+    let has_bare_tokens = cx.version == 0;
     let begun = match cx.users.must_authenticate() {
-        true => cx.state.authentication.begin(&request.mechanism, cx.version == 0),
+        true => cx.state.authentication.begin(&request.mechanism, has_bare_tokens),
         false => Err(ErrorCode::IllegalSaslState),
     };
     let mechanisms = if begun == Err(ErrorCode::IllegalSaslState) {

@@ -95,7 +95,8 @@ pub(super) fn alter(
     })
 }
 
-/// Validates and applies the change to the credentials of one user.
+/// Validates and applies the change to the credentials of one user. `changes` must have exactly one entry: the wire
+/// code of a mechanism with its new credential, or with `None` to delete it.
 fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminRefusal> {
     let unacceptable = |why| Err(AdminRefusal::new(ErrorCode::UnacceptableCredential, why));
     cx.authorize(AdminApi::AlterUserScramCredentials, "")?;
@@ -113,6 +114,7 @@ fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminR
     let users = &mut cx.users.scram;
     let Some(new) = new else {
         let old = users.get_mut(user).and_then(|own| own.remove(&mechanism));
+        // A user without credentials no longer exists.
         users.retain(|_, own| !own.is_empty());
         let why = "Attempt to delete a user credential that does not exist";
         return old

@@ -93,6 +93,7 @@ fn exchange<R: 'static>(
     let group = fetch.group.clone();
     TranslatedRequest::new([ExternalRequest::ShareFetch(fetch)], move |mut responses, cx| {
         for fetched in next!(responses, ShareFetch).partitions {
+            // The simulated broker reports this for each partition, but it fails the whole request.
             if fetched.error == ErrorCode::GroupAuthorizationFailed {
                 return Ok(refusal(fetched.error as i16));
             }
@@ -129,6 +130,7 @@ fn for_broker(
     let (group, id) = names
         .filter(|(group, id)| !group.is_empty() && (1..=LONGEST_MEMBER_ID).contains(&id.len()))
         .ok_or(ResponseError::InvalidRequest)?;
+    // The partitions that the request lists, each with its acknowledgements.
     let mut listed: BTreeMap<Key, Vec<&AcknowledgementBatch>> = BTreeMap::new();
     for topic in &request.topics {
         for own in &topic.partitions {
@@ -174,12 +176,14 @@ fn for_broker(
     };
     // A fetch reads from all partitions of its session. The other listed partitions only have acknowledgements.
     if is_fetch {
+        let reads = true;
         for key in session {
-            add(key, &listed.remove(&key).unwrap_or_default(), true);
+            add(key, &listed.remove(&key).unwrap_or_default(), reads);
         }
     }
+    let reads = false;
     for (key, batches) in listed {
-        add(key, &batches, false);
+        add(key, &batches, reads);
     }
 
     let fetch = wire::ShareFetchRequest {
@@ -222,6 +226,7 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
         if !is_valid {
             return Err(ResponseError::InvalidRequest);
         }
+        // The engine's batches have one type each, so every run of equal types becomes a batch.
         for run in types.chunk_by(PartialEq::eq) {
             let kind = match run[0] {
                 1 => AcknowledgeType::Accept,
@@ -232,6 +237,7 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
                 4 => AcknowledgeType::Renew,
                 _ => return Err(ResponseError::InvalidRequest),
             };
+            // A single type covers all offsets of the batch, however many there are.
             let is_whole = run.len() == types.len();
             let last = if is_whole { last } else { first + run.len() as u64 - 1 };
             all.push(wire::AcknowledgementBatch { first, last, kind });

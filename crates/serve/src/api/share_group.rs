@@ -32,6 +32,8 @@ fn validation_error(request: &ShareGroupHeartbeatRequest) -> Option<&'static str
     })
 }
 
+/// Handles ShareGroupHeartbeat: passes it to the simulated coordinator, and responds with the member's epoch and
+/// assignment. An invalid request is answered at once.
 pub(super) fn heartbeat(
     request: ShareGroupHeartbeatRequest,
     _: &mut Context,
@@ -44,6 +46,7 @@ pub(super) fn heartbeat(
     let names = request.subscribed_topic_names.as_ref();
     let heartbeat = wire::ShareGroupHeartbeatRequest {
         group: shared(&request.group_id),
+        // The engine identifies a member by a number, which is a hash of both ids.
         member: member(&request.group_id, &request.member_id),
         id: shared(&request.member_id),
         epoch: request.member_epoch,
@@ -75,6 +78,7 @@ pub(super) fn heartbeat(
     )
 }
 
+/// Handles ShareGroupDescribe, with a description or an error for each group.
 pub(super) fn describe(
     request: ShareGroupDescribeRequest,
     _: &mut Context,
@@ -105,6 +109,7 @@ pub(super) fn describe(
     })
 }
 
+/// Describes a member of a share group, with its subscription and its assignment.
 fn described_member(member: &MemberDescription, cx: &Context) -> described::Member {
     let assigned = by_topic(&member.assignment.partitions).into_iter();
     let assigned = assigned.map(|(topic, indexes)| {

@@ -24,6 +24,7 @@ fn allowed_topic(api: AdminApi, name: &str, cx: &Context) -> Result<TopicId, Err
     cx.topic(name).ok_or(ErrorCode::UnknownTopicOrPartition)
 }
 
+/// Handles DescribeShareGroupOffsets: returns the start offset and the lag of each group's partitions.
 pub(super) fn describe(
     request: DescribeShareGroupOffsetsRequest,
     _: &mut Context,
@@ -36,6 +37,7 @@ pub(super) fn describe(
         for wanted in request.groups {
             let group = DescribeShareGroupOffsetsResponseGroup::default().with_group_id(wanted.group_id.clone());
             response.groups.push(match next!(responses, DescribeGroups) {
+                // An unknown group is no error. It just has no offsets.
                 Ok(_) | Err(ErrorCode::GroupIdNotFound) => group.with_topics(start_offsets(wanted, cx)),
                 Err(error) => group.with_error_code(error as i16),
             });
@@ -62,6 +64,7 @@ fn start_offsets(
     };
     let described = topics.into_iter().map(|(name, indexes)| {
         let allowed = cx.authorize(AdminApi::DescribeTopics, &name);
+        // A topic that the client may not describe is treated as missing, so that its offsets stay hidden.
         let topic = allowed.ok().and(cx.topic(&name));
         let partitions = indexes.into_iter().map(|index| {
             let offsets = cx.world.share_offsets_in(&group, cx.partition(topic, index));
@@ -80,6 +83,8 @@ fn start_offsets(
     described.collect()
 }
 
+/// Handles AlterShareGroupOffsets: sets the start offsets of a share group. An unknown or unauthorized partition gets
+/// its own error, and an error of the coordinator fails the whole request.
 pub(super) fn alter(
     request: AlterShareGroupOffsetsRequest,
     cx: &mut Context,
@@ -117,6 +122,8 @@ pub(super) fn alter(
     })
 }
 
+/// Handles DeleteShareGroupOffsets: deletes a share group's state for all partitions of each topic. An error of the
+/// coordinator fails the whole request.
 pub(super) fn delete(
     request: DeleteShareGroupOffsetsRequest,
     cx: &mut Context,
@@ -124,6 +131,7 @@ pub(super) fn delete(
     let group = shared(&request.group_id);
     let mut offsets = Vec::new();
     let mut results = Vec::new();
+    // The partitions for which the group has state, by topic.
     let mut stored = by_topic(&Vec::from_iter(cx.world.share_states().partitions_of(&group)));
     for own in request.topics {
         let mut result = DeleteShareGroupOffsetsResponseTopic::default();

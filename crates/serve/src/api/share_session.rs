@@ -34,6 +34,7 @@ impl ShareSessions {
         added: &[Key],
         forgotten: &[Key],
     ) -> Result<Vec<Key>, ResponseError> {
+        // The initial epoch replaces the member's session with an empty one.
         if epoch == INITIAL_EPOCH {
             self.0.remove(&member);
             if self.0.len() == MAX_SESSIONS {
@@ -49,6 +50,7 @@ impl ShareSessions {
         if epoch != *next_epoch {
             return Err(ResponseError::InvalidShareSessionEpoch);
         }
+        // The epoch wraps around to 1, because 0 opens a session.
         *next_epoch = epoch.checked_add(1).unwrap_or(1);
         partitions.extend(added);
         for key in forgotten {

@@ -52,15 +52,16 @@ const NAME_TWICE: &str = "Duplicate topic name.";
 
 /// Validates a requested topic, and returns the request that creates it. A count of -1 asks for the default.
 fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
-    let misplaced = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
+    let invalid_assignment = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
+    // `keep_last` removes the earlier items with the same key, and returns the keys that were repeated.
     if let Some(index) = keep_last(&mut topic.assignments, |assignment| assignment.partition_index).first() {
-        return misplaced(&format!(
+        return invalid_assignment(&format!(
             "Found multiple manual partition assignments for partition {index}"
         ));
     }
     topic.assignments.sort_by_key(|assignment| assignment.partition_index);
     if (topic.assignments.iter().zip(0..)).any(|(assignment, position)| assignment.partition_index != position) {
-        return misplaced("partitions should be a consecutive 0-based integer sequence");
+        return invalid_assignment("partitions should be a consecutive 0-based integer sequence");
     }
     keep_last(&mut topic.configs, |config| config.name.clone());
     let configs = topic.configs.iter().map(|config| {
@@ -70,6 +71,7 @@ fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
     });
     Ok(ForwardedRequest::CreateTopic(CreatableTopic {
         name: shared(&topic.name),
+        // Any other negative count becomes 0, which is invalid too.
         partitions: (topic.num_partitions != -1).then(|| topic.num_partitions.clamp(0, u16::MAX.into()) as u16),
         replication_factor: (topic.replication_factor != -1)
             .then(|| topic.replication_factor.clamp(0, u8::MAX.into()) as u8),
@@ -78,6 +80,8 @@ fn creation(topic: &mut WantedTopic, cx: &Context) -> AdminChange {
     }))
 }
 
+/// Handles CreateTopics: forwards each valid topic to the controller. The result of a new topic has its id and, if the
+/// client may describe them, its configs. A name that is given twice gets one result, an error.
 pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> TranslatedRequest<CreateTopicsResponse> {
     let duplicates = keep_last(&mut request.topics, |topic| topic.name.clone());
     let creations = request
@@ -113,6 +117,7 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Tran
 fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context) -> CreatableTopicResult {
     let image = cx.world.metadata();
     let defaults = &cx.world.setup().broker;
+    // A manual assignment determines both counts. Without one, -1 asks for the broker's default.
     let (partitions, replication_factor) = match (
         wanted.assignments.first(),
         wanted.num_partitions,
@@ -133,6 +138,7 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
         ),
     };
     let configs = topic_configs(&wanted.name, image, cx).into_iter().map(|config| {
+        // A valid value in the request overrides the default. If a name is repeated, its last value counts.
         let own = wanted.configs.iter().rfind(|own| *own.name == *config.name);
         let (source, value) = match own.and_then(|own| check_topic_config(&config.name, own.value.as_ref()?).ok()) {
             Some(value) => ("DYNAMIC_TOPIC_CONFIG", value),
@@ -149,7 +155,9 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
         .with_configs(Some(configs.collect()))
 }
 
+/// Handles DeleteTopics: forwards each valid deletion to the controller. A topic is given either by name or by id.
 pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> TranslatedRequest<DeleteTopicsResponse> {
+    // Older versions list only names, in a field of their own.
     let named = request.topic_names.into_iter();
     let mut topics = request.topics;
     topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
@@ -164,11 +172,12 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
             None => (cx.topic_by_uuid(topic.topic_id)).filter(|id| cx.world.metadata().topics.contains_key(id)),
         };
         let name = topic.name.clone().or(id.map(|id| cx.topic_name(id)));
-        let deletion = match (&topic.name, topic.topic_id.is_nil()) {
-            (None, true) => Err(invalid("Neither topic name nor id were specified.")),
-            (Some(_), false) => Err(invalid("You may not specify both topic name and topic id.")),
-            (Some(_), true) if is_twice => Err(invalid(NAME_TWICE)),
-            (None, false) if is_twice => Err(invalid("Duplicate topic id.")),
+        let has_id = !topic.topic_id.is_nil();
+        let deletion = match (&topic.name, has_id) {
+            (None, false) => Err(invalid("Neither topic name nor id were specified.")),
+            (Some(_), true) => Err(invalid("You may not specify both topic name and topic id.")),
+            (Some(_), false) if is_twice => Err(invalid(NAME_TWICE)),
+            (None, true) if is_twice => Err(invalid("Duplicate topic id.")),
             _ => check_timeout(request.timeout_ms).and(match &name {
                 Some(name) => Ok(ForwardedRequest::DeleteTopic(shared(name))),
                 None => Err((ResponseError::UnknownTopicId.code(), None)),
@@ -187,8 +196,8 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
         results.push(result.with_topic_id(id.map_or(topic.topic_id, |id| cx.uuid(id))));
         deletions.push(deletion);
     }
-    // DeleteTopics has no `validate_only`.
-    forward_all(deletions, false, move |outcomes, _| {
+    let validate_only = false;
+    forward_all(deletions, validate_only, move |outcomes, _| {
         for (result, outcome) in results.iter_mut().zip(outcomes) {
             (result.error_code, result.error_message) = outcome;
         }
@@ -196,6 +205,8 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Translat
     })
 }
 
+/// Handles CreatePartitions: forwards each valid change to the controller. A name that is given twice gets one result,
+/// an error.
 pub(super) fn create_partitions(
     mut request: CreatePartitionsRequest,
     cx: &mut Context,
@@ -236,6 +247,8 @@ pub(super) fn create_partitions(
     })
 }
 
+/// Handles DeleteRecords, and responds with the new log start offset of each partition. If a partition is listed twice,
+/// its last entry counts.
 pub(super) fn delete_records(
     mut request: DeleteRecordsRequest,
     cx: &mut Context,
@@ -270,6 +283,7 @@ pub(super) fn delete_records(
     })
 }
 
+/// Handles ElectLeaders: asks the controller for an election in each listed partition, or in all if there is no list.
 pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> TranslatedRequest<ElectLeadersResponse> {
     let is_for_all = request.topic_partitions.is_none();
     // Type 0 is a preferred election, and type 1 an unclean one.
@@ -293,12 +307,13 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> T
             .clone()
             .map(|()| ForwardedRequest::ElectLeader { partition, unclean })
     };
-    // This request has no `validate_only`.
+    let validate_only = false;
     forward_all(
         Vec::from_iter(partitions.map(election)),
-        false,
+        validate_only,
         move |mut outcomes, cx| {
             let mut response = ElectLeadersResponse::default();
+            // A missing permission or an invalid request also gives a top-level error.
             let allowed = cx.authorize(AdminApi::ElectLeaders, "").map_err(|error| error as i16);
             if let Err(error) = allowed.and(checked.map_err(|(error, _)| error)) {
                 // Version 0 has no top-level error code.
@@ -328,6 +343,8 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> T
     )
 }
 
+/// Handles AlterPartitionReassignments: forwards the new replicas of each partition to the controller. A partition
+/// without a list of replicas cancels its reassignment.
 pub(super) fn reassign(
     request: AlterPartitionReassignmentsRequest,
     cx: &mut Context,
@@ -343,10 +360,11 @@ pub(super) fn reassign(
             allows_other_factor: request.allow_replication_factor_change,
         })
     });
-    // This request has no `validate_only`.
-    forward_all(Vec::from_iter(moves), false, move |mut outcomes, cx| {
+    let validate_only = false;
+    forward_all(Vec::from_iter(moves), validate_only, move |mut outcomes, cx| {
         let mut response = AlterPartitionReassignmentsResponse::default()
             .with_allow_replication_factor_change(request.allow_replication_factor_change);
+        // An invalid timeout or a missing permission also gives a top-level error.
         (response.error_code, response.error_message) = check_timeout(request.timeout_ms).err().unwrap_or_default();
         // The permission is on the cluster, so it needs no resource name.
         if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
@@ -369,6 +387,8 @@ pub(super) fn reassign(
     })
 }
 
+/// Handles ListPartitionReassignments: lists the ongoing reassignments of the requested partitions, or of all if there
+/// is no list.
 pub(super) fn list_reassignments(
     request: ListPartitionReassignmentsRequest,
     _: &mut Context,

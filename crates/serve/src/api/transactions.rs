@@ -42,7 +42,7 @@ fn producer(id: &str, producer_id: ProducerId, epoch: i16, bumps_epoch: bool) ->
 }
 
 /// The producer id and the epoch, or -1 for both after an error.
-fn numbers(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) {
+fn id_and_epoch_on_wire(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) {
     if error == ErrorCode::None {
         (producer_id.cast_signed().into(), epoch.cast_signed())
     } else {
@@ -57,16 +57,17 @@ pub(super) fn init_producer_id(
     cx: &mut Context,
 ) -> TranslatedRequest<InitProducerIdResponse> {
     let answer = |error, producer_id, epoch, cx: &Context| {
-        let (producer_id, epoch) = numbers(error, producer_id, epoch);
+        let (producer_id, epoch) = id_and_epoch_on_wire(error, producer_id, epoch);
         InitProducerIdResponse::default()
             .with_error_code(compatible_error_code(error, cx.version >= 5, cx.version >= 4))
             .with_producer_id(producer_id)
             .with_producer_epoch(epoch)
     };
-    // A producer sends both its current id and epoch, or neither.
+    // A producer sends both its current id and epoch, or neither. After an error, `answer` ignores the two zeros.
     if (request.producer_id.0 == -1) != (request.producer_epoch == -1) {
         return TranslatedRequest::answered(answer(ErrorCode::InvalidRequest, 0, 0, cx));
     }
+    // Without a transactional id, the producer is only idempotent.
     let Some(id) = request.transactional_id else {
         return TranslatedRequest::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
             let reply = next!(responses, InitProducerId);
@@ -107,6 +108,7 @@ pub(super) fn add_partitions(
             .iter()
             .map(|index| cx.partition(cx.topic(&topic.name), *index))
     }));
+    // Only producers without `transaction.version` 2 send this request (KIP-890).
     let bumps_epoch = false;
     let producer = producer(
         &request.v3_and_below_transactional_id,
@@ -114,18 +116,20 @@ pub(super) fn add_partitions(
         request.v3_and_below_producer_epoch,
         bumps_epoch,
     );
-    let are_known = !partitions.contains(&UNKNOWN) && !topics.iter().any(|topic| is_internal_topic(&topic.name));
+    // A client may not add an internal topic. Such a request, like one with an unknown partition, is not passed on.
+    let are_valid = !partitions.contains(&UNKNOWN) && !topics.iter().any(|topic| is_internal_topic(&topic.name));
     let add = wire::AddPartitionsRequest {
         producer,
         partitions: partitions.clone(),
         verify_only: false,
     };
     TranslatedRequest::new(
-        are_known.then_some(ExternalRequest::AddPartitionsToTxn(add)),
+        are_valid.then_some(ExternalRequest::AddPartitionsToTxn(add)),
         move |mut responses, cx| {
-            let error = if are_known {
+            let error = if are_valid {
                 // No client gets `TRANSACTION_ABORTABLE` here. It knows `PRODUCER_FENCED` from version 2.
-                compatible_error_code(next!(responses, AddPartitionsToTxn), false, cx.version >= 2)
+                let knows_abortable = false;
+                compatible_error_code(next!(responses, AddPartitionsToTxn), knows_abortable, cx.version >= 2)
             } else {
                 ResponseError::OperationNotAttempted.code()
             };
@@ -167,6 +171,7 @@ pub(super) fn add_offsets(
         group_id,
         ..
     } = request;
+    // Only producers without `transaction.version` 2 send this request (KIP-890).
     let bumps_epoch = false;
     let add = wire::AddOffsetsRequest {
         producer: producer(&transactional_id, producer_id, producer_epoch, bumps_epoch),
@@ -217,6 +222,7 @@ pub(super) fn commit_offsets(
         request.producer_epoch,
         cx.version >= BUMPS_EPOCH,
     );
+    // The fields that all requests share. `into_requests` adds the offsets.
     let commit = wire::OffsetCommitRequest {
         group: shared(&request.group_id),
         member: shared(&request.member_id),
@@ -240,6 +246,7 @@ pub(super) fn commit_offsets(
                     error => compatible_error_code(error, cx.version >= 4, false),
                 };
             }
+            // The partitions without an error so far are those that the coordinator's result applies to.
             let passed = topic
                 .partitions
                 .iter_mut()
@@ -270,7 +277,7 @@ pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> TranslatedRequest
     };
     TranslatedRequest::new([ExternalRequest::EndTxn(end)], |mut responses, cx| {
         let ended = next!(responses, EndTxn);
-        let (producer_id, epoch) = numbers(ended.error, ended.producer_id, ended.epoch);
+        let (producer_id, epoch) = id_and_epoch_on_wire(ended.error, ended.producer_id, ended.epoch);
         Ok(EndTxnResponse::default()
             .with_error_code(compatible_error_code(ended.error, cx.version >= 4, cx.version >= 2))
             .with_producer_id(producer_id)

@@ -49,9 +49,10 @@ pub(super) fn forward_all<R>(
     // Each entry is `Ok(())` if the change was forwarded and takes the next response, or else has its rejection.
     let sent = Vec::from_iter(changes.into_iter().map(send));
     TranslatedRequest::new(requests, move |mut responses, cx| {
-        let outcomes = sent
-            .into_iter()
-            .map(|sent| sent.map_or_else(Ok, |()| outcome(&mut responses)));
+        let outcomes = sent.into_iter().map(|sent| match sent {
+            Ok(()) => outcome(&mut responses),
+            Err(rejection) => Ok(rejection),
+        });
         Ok(answer(outcomes.collect::<Result<Vec<_>, _>>()?.into_iter(), cx))
     })
 }
@@ -78,11 +79,12 @@ pub(super) fn keep_last_of_all<'a, N: Ord + Clone, T: 'a, K: Ord + Clone>(
 ) -> BTreeSet<(N, K)> {
     let mut seen = BTreeSet::new();
     let mut repeated = BTreeSet::new();
+    // Going backwards, the first item with a key is the one to keep.
     for (topic, items) in topics.into_iter().rev() {
         items.reverse();
         items.retain(|item| match seen.replace((topic.clone(), key(item))) {
-            Some(earlier) => {
-                repeated.insert(earlier);
+            Some(duplicate) => {
+                repeated.insert(duplicate);
                 false
             }
             None => true,

@@ -94,9 +94,12 @@ fn group_stable(name: &str, members: Option<usize>, world: &World) -> Result<(),
     })
 }
 
+/// Checks that a broker other than the one with the id `from` leads the partition, and that every running, unfenced
+/// broker knows it. The error says what is still missing.
 fn leader_changed(topic: &str, index: u16, from: u32, world: &World) -> Result<(), String> {
     let partition = partitions_of(topic, world)?.into_iter().find(|id| id.index == index);
     let partition = partition.ok_or_else(|| format!("the topic {topic} has no partition {index}"))?;
+    // This fails while the partition has no leader.
     leader(partition, world)?;
     let new = world.metadata().leader(partition);
 
@@ -132,8 +135,8 @@ fn leader(partition: PartitionId, world: &World) -> Result<&Replica, String> {
     leader.ok_or_else(|| format!("{} has no leader that runs", name(partition, world)))
 }
 
-/// Checks that the group has committed past every readable record of `topic`, or without one of all partitions that it
-/// is assigned or has committed. The error says what is still missing.
+/// Checks that the group has committed past every readable record of `topic`. Without a topic, it checks all partitions
+/// that the group is assigned or has committed. The error says what is still missing.
 fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String> {
     let group = find_group(group, world)?;
     let consumed = || {
@@ -151,6 +154,7 @@ fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String>
         // Without a commit, the whole log counts as unread.
         let from: Offset = committed.unwrap_or(0).max(log.start());
         let mut unread = log.entries_from(from);
+        // Transaction markers and aborted records need not be read.
         let is_read = from >= log.end() || unread.all(|entry| entry.batch.is_control() || log.is_aborted(entry));
         holds(is_read, || {
             let name = name(partition, world);

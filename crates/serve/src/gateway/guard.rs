@@ -11,7 +11,8 @@ const MAX_READS: u32 = 100_000;
 /// The cap on the lengths that the decoder sees. A list of that length would exceed the field limit anyway.
 const LONGEST: u32 = 1 << 17;
 
-/// Decodes one message from the front of `bytes`. A flexible version has its lengths as varints (KIP-482).
+/// Decodes one message from the front of `bytes`, through a `Guard` that keeps a false length from causing a huge
+/// allocation. A flexible version has its lengths as varints (KIP-482).
 ///
 /// # Errors
 /// If the bytes are malformed or have too many fields.

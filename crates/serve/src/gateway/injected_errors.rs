@@ -83,8 +83,11 @@ impl ErrorInjection {
         }
     }
 
+    /// Validates the injection, and returns the API that it applies to, with the error to inject. An error message
+    /// begins with the name of the invalid field.
     fn check(&self) -> Result<(ApiKey, InjectedError), String> {
         let request = &self.request;
+        // The APIs that can get an error: those whose requests name topics, and the others.
         let kinds = [ABOUT_TOPICS, OTHERS].concat();
         let key = kinds.iter().find(|key| format!("{key:?}") == *request);
         let key = key.ok_or_else(|| format!("request: {request} is not one of {kinds:?}"))?;

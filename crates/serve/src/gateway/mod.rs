@@ -74,8 +74,8 @@ pub struct Gateway {
 }
 
 impl Gateway {
-    /// Starts a cluster, and simulates it until it is ready. `now_ms` is the Unix time that this moment of readiness
-    /// gets.
+    /// Starts a cluster, and simulates it until it is ready. Its clock then shows the Unix time `now_ms`. Without a
+    /// `journal` file, the journal goes to a temporary one.
     ///
     /// # Errors
     /// If the scenario or a setting is invalid, or a temporary file cannot be created.
@@ -111,7 +111,7 @@ impl Gateway {
             outgoing: Vec::new(),
             next_digest_us: 0,
         };
-        // The world collects output for real clients only from the first call on.
+        // The world collects output for real clients only after `take_output` has been called once.
         gateway.world.take_output();
         gateway.advance_to(ready_us);
         Ok(gateway)
@@ -132,6 +132,7 @@ impl Gateway {
     /// # Errors
     /// If a temporary file cannot be made. The old run carries on then.
     pub fn reset(&mut self, now_ms: i64) -> Result<ServeVerdict, ServeError> {
+        // The journal header, which has the scenario, and the users as they were at startup.
         let (header, users) = self.start.clone();
         let storage = &self.storage;
         let journal = storage.journal.file().map_err(ServeError::io("reopen the journal"))?;
@@ -215,6 +216,8 @@ impl Gateway {
         let authenticated = authentication
             .take_unreported_result()
             .then(|| authentication.user().cloned());
+
+        // Remember the call until the broker has sent all its responses.
         let awaited = translated
             .requests
             .iter()
@@ -228,6 +231,7 @@ impl Gateway {
                 .push_back(InFlightCall::new(awaited, translated.answer)),
         }
 
+        // Pass everything to the simulation.
         if is_first {
             self.inject(ExternalInput::Open {
                 socket,
@@ -282,13 +286,16 @@ impl Gateway {
     /// # Errors
     /// If the action is invalid, is rejected or changes nothing.
     pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
+        // An action that names a SCRAM mechanism may contain a password.
         if self.users.must_authenticate() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
             let why = "the journal would keep this password: change a user with Kafka's admin client";
             return Err(ActionError::Invalid(why.to_owned()));
         }
         read_action(action, &self.world).map_err(ActionError::Invalid)?;
+
+        // An action reports no result, so compare the number of those that failed before and after it. Handle what is
+        // already due first, so that only this action can change the number.
         let not_done = |world: &World| world.refused_requests() + world.actions_without_effect();
-        // Handle what is already due first, so that only this action can change the number.
         self.world.run_until(self.world.now());
         let before = not_done(&self.world);
         // This writes the action to the journal, and performs it.
@@ -418,7 +425,8 @@ fn time_to_start(mut world: World) -> Micros {
                 && topics.all(|topic| image.topic(&topic.name).is_some())
         })
     };
-    // Stop before the script's first action, so that an early fault does not happen unseen during startup.
+    // Stop before the script's first action, so that an early fault does not happen unseen during startup. A script
+    // that waits for a real client's first write cannot begin that early.
     let first_action = setup.commands.iter().map(|(at_us, _)| *at_us).min();
     let latest_us = if setup.script_waits_for_write {
         Micros::MAX

@@ -23,6 +23,7 @@ pub(super) fn unpack(codec: Codec, packed: &[u8], max_bytes: usize) -> Result<Co
         Codec::Gzip => read(flate2::bufread::MultiGzDecoder::new(packed), max_bytes, &mut plain)?,
         Codec::Lz4 => read(lz4_flex::frame::FrameDecoder::new(packed), max_bytes, &mut plain)?,
         Codec::Zstd => {
+            // The decoder reads one frame, but the data may have several.
             let mut frames = packed;
             while !frames.is_empty() {
                 let frame = ruzstd::decoding::StreamingDecoder::new(&mut frames).map_err(|_| UnpackError::Damaged)?;

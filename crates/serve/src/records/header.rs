@@ -46,6 +46,7 @@ impl BatchHeader {
 
     /// Checks a batch, and returns its header and the bytes of its records.
     pub(super) fn read(batch: &[u8]) -> Result<(Self, &[u8]), HeaderError> {
+        // The magic byte is the version of the message format, and is at the same position in all of them.
         if batch.get(Self::MAGIC_AT).is_some_and(|magic| *magic < 2) {
             return Err(HeaderError::OldFormat);
         }
@@ -55,12 +56,15 @@ impl BatchHeader {
         let leader_epoch = fields.get_i32();
         let magic = fields.get_u8();
         let checksum = fields.get_u32();
-        let rest = batch.len() - Self::LOG_OVERHEAD;
+
+        // The length does not count the base offset and the length field itself, which are the `LOG_OVERHEAD`.
+        let actual_length = batch.len() - Self::LOG_OVERHEAD;
+        let min_length = Self::BYTES - Self::LOG_OVERHEAD;
         // The length is plausible, but the batch ends before the bytes do.
-        if (Self::BYTES - Self::LOG_OVERHEAD..rest).contains(&length) {
+        if (min_length..actual_length).contains(&length) {
             return Err(HeaderError::SeveralBatches);
         }
-        if length != rest || magic != 2 || checksum != crc32c::crc32c(&batch[Self::ATTRIBUTES_AT..]) {
+        if length != actual_length || magic != 2 || checksum != crc32c::crc32c(&batch[Self::ATTRIBUTES_AT..]) {
             return Err(HeaderError::Corrupt);
         }
         let header = Self {
@@ -95,6 +99,7 @@ impl BatchHeader {
         out.put_i32(self.base_sequence);
         out.put_i32(self.records);
         out.put_slice(records);
+        // The checksum lies between the magic byte and the attributes, and covers everything after it.
         let (before, covered) = out[start..].split_at_mut(Self::ATTRIBUTES_AT);
         before[Self::MAGIC_AT + 1..].copy_from_slice(&crc32c::crc32c(covered).to_be_bytes());
     }

@@ -90,6 +90,7 @@ impl DecompressionBudget {
         })?;
         self.bytes = budget - plain.len();
         Ok(ExternalBatch {
+            // A placeholder, until the caller stores the bytes.
             payload: PayloadId(0),
             sequence,
             is_transactional: header.has(BatchHeader::TRANSACTIONAL),

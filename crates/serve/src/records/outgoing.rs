@@ -22,6 +22,7 @@ pub(crate) fn write_entry(
     let millis = |timestamp: Timestamp| world.setup().start_ms + timestamp.div_euclid(1_000);
     let batch = &*entry.batch;
     let (mut header, records) = match batch.payload() {
+        // Only the batch of a real client has stored bytes.
         Some(payload) => real(batch, payload.id, payloads)?,
         None => simulated(batch, world.dictionary(), payloads, millis)?,
     };
@@ -51,6 +52,7 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
     }
     let codec = header.codec().ok_or_else(damaged)?;
     let plain = unpack(codec, packed, ServeLimits::UNPACKED_BYTES).map_err(|_| damaged())?;
+    // The log knows the offsets that are left. Both lists ascend, so one pass picks their stored records.
     let mut remaining_deltas = (0..batch.records().len())
         .map(|index| i64::from(batch.offset_delta(index)))
         .peekable();
@@ -81,6 +83,7 @@ fn simulated(
     });
     let mut records = Vec::new();
     for (index, record) in batch.records().iter().enumerate().take(record_count) {
+        // The offset and the timestamp of the record, relative to those of the batch.
         let deltas = (
             batch.offset_delta(index),
             millis(batch.create_time_at(index)) - base_timestamp_ms,
@@ -116,16 +119,19 @@ fn simulated(
         }
     }
     if let Some(marker) = batch.marker() {
-        // `ControlRecordType` and `EndTransactionMarker`, each in version 0.
+        // Key and value each begin with a 2-byte version of 0. The key (`ControlRecordType`) then has a 2-byte type, 0
+        // for abort or 1 for commit. The value (`EndTransactionMarker`) has the coordinator epoch.
         let key = [0, 0, 0, u8::from(marker.commit)];
         let value = [&[0, 0][..], &marker.coordinator_epoch.to_be_bytes()].concat();
-        write_record((0, 0), (Some(&key), Some(&value)), &[], &mut records);
+        let deltas = (0, 0);
+        write_record(deltas, (Some(&key), Some(&value)), &[], &mut records);
     }
 
     let flag = |is_set: bool, attribute: u16| if is_set { attribute } else { 0 };
     // A marker has a producer id and an epoch, but no sequence number.
     let numbered = if batch.is_control() { None } else { batch.sequence() };
     let header = BatchHeader {
+        // The caller sets these two from the log entry.
         base_offset: 0,
         leader_epoch: 0,
         attributes: flag(batch.transaction().is_some(), BatchHeader::TRANSACTIONAL)

@@ -22,7 +22,7 @@ impl<'a> RecordBytes<'a> {
     /// Parses the first record and advances `bytes` past it. `None` if they do not begin with a valid record.
     pub(super) fn take(bytes: &mut &'a [u8]) -> Option<Self> {
         let all = *bytes;
-        // A record can be neither truncated nor null. Its first byte, the attributes, is unused.
+        // The two `?` refuse a truncated record and a null one. Its first byte, the attributes, is unused.
         let mut fields = take_bytes(bytes)??.get(1..)?;
         let record = Self {
             whole: &all[..all.len() - bytes.len()],

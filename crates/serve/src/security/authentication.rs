@@ -103,13 +103,16 @@ impl Authentication {
     /// Kafka's error message, which never quotes the client's input.
     pub(crate) fn step(&mut self, message: &[u8], users: &Users, ends_us: Option<Micros>) -> Result<String, String> {
         let stage = std::mem::take(&mut self.stage);
-        let (stage, user, answer) = next(stage, str::from_utf8(message).unwrap_or_default(), users, ends_us)
+        // Invalid UTF-8 is treated as an empty message, which fails at every stage.
+        let message = str::from_utf8(message).unwrap_or_default();
+        let (stage, user, answer) = next(stage, message, users, ends_us)
             .and_then(|(stage, user, answer)| match (&self.user, &user) {
                 (Some(old), Some(new)) if old != new => Err("Cannot change principals during re-authentication".into()),
                 _ => Ok((stage, user, answer)),
             })
             .inspect_err(|why| self.fail(why))?;
         self.stage = stage;
+        // There is a user only once the exchange has succeeded. The engine has yet to learn of that.
         if user.is_some() {
             self.user = user;
             self.has_unreported_result = true;
@@ -125,6 +128,7 @@ impl Authentication {
 }
 
 /// Advances the SASL state machine. Returns the next stage, the user once authenticated, and the reply to the client.
+/// `ends_us` is when the session will expire, if it does.
 fn next(
     stage: Stage,
     message: &str,
@@ -136,7 +140,8 @@ fn next(
         format!("Authentication failed during authentication due to invalid credentials with SASL mechanism {name}")
     };
     match stage {
-        // A PLAIN message has an authorization id, a user and a password, separated by NUL.
+        // No SCRAM mechanism was chosen, so this is PLAIN. Its message has an authorization id (`acts_as`), a user and
+        // a password, separated by NUL. A user may act only as themselves.
         Stage::Begun(None) => match message.split('\0').collect::<Vec<_>>()[..] {
             [_, "", _] => Err("Authentication failed: username not specified".to_owned()),
             [_, _, ""] => Err("Authentication failed: password not specified".to_owned()),
@@ -152,6 +157,7 @@ fn next(
                 parts.len()
             )),
         },
+        // SCRAM takes two round trips. The first message names the user, and is answered with a challenge.
         Stage::Begun(Some(scram)) => {
             let first = ClientFirst::read(message).ok_or_else(|| invalid(scram))?;
             let credential = users.scram.get(&first.user).and_then(|own| own.get(&scram));
@@ -167,6 +173,7 @@ fn next(
             let answer = challenge.message.clone();
             Ok((Stage::Challenged(scram, Box::new(challenge)), None, answer))
         }
+        // The second message proves that the client knows the password.
         Stage::Challenged(scram, challenge) => {
             let answer = challenge.verify(message).ok_or_else(|| invalid(scram))?;
             Ok((Stage::Done(ends_us), Some(challenge.user.into()), answer))

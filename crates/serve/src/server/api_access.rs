@@ -37,11 +37,13 @@ impl ApiAccess {
             .rsplit_once(':')
             .filter(|(_, port)| port.parse::<u16>().is_ok())
             .map_or(host, |(name, _)| name);
+        // A stranger can point their own host name at this server (DNS rebinding), but cannot do so with an IP address.
         let is_address = name.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
         let mut own_names = ["localhost"].into_iter().chain(self.advertised_host.as_deref());
         if !is_address && !own_names.any(|own| own.eq_ignore_ascii_case(name)) {
             return Err("this server does not have that host name: use its address, or see --advertise");
         }
+        // Programs send neither header. `Sec-Fetch-Site: none` means that the user has opened the URL themselves.
         let is_own = value(header::ORIGIN.as_str()).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
             && value("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
         if !is_own {

@@ -103,7 +103,8 @@ impl Cluster {
                 None => {}
             }
 
-            // A reset restarts virtual time, so `target_us` may be stale.
+            // Handle the events within the lookahead. If the message has reset the cluster, virtual time has restarted,
+            // and `target_us` is too late.
             self.gateway
                 .play_events_until(target_us.min(self.wall_us()) + LOOKAHEAD_US);
             for notice in self.ports.follow(&mut self.gateway).await {

@@ -65,6 +65,8 @@ fn failure(status: StatusCode, message: &str) -> Response {
     (status, Json(json!({ "error": message }))).into_response()
 }
 
+/// Returns the routes of the HTTP API and the page. `visitors` decides who may use the API. `page` is a folder to serve
+/// instead of the built-in page.
 pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf>) -> Router {
     let api = Arc::new(Api { control, visitors });
     let router = Router::new()
@@ -92,13 +94,13 @@ pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf
     };
     router.layer(middleware::map_response(async |mut response: Response| {
         // Forbid framing, or another page could trick the user into clicking on a fault.
-        let all = [
+        let security_headers = [
             ("x-frame-options", "DENY"),
             ("x-content-type-options", "nosniff"),
             ("cross-origin-resource-policy", "same-origin"),
             ("cache-control", "no-cache"),
         ];
-        for (name, value) in all {
+        for (name, value) in security_headers {
             response.headers_mut().insert(name, HeaderValue::from_static(value));
         }
         response
@@ -194,6 +196,7 @@ async fn wait(State(api): State<Arc<Api>>, body: String) -> Response {
     };
     // A timeout gives 409, because some clients retry a request after a 408.
     let done = |result: Result<(), _>| or_failure(StatusCode::CONFLICT, result.map(|()| json!({ "done": true })));
+    // The wait returns `None` if the server stops first.
     or_ended(
         api.control
             .wait(&condition, Duration::from_millis(limit_ms))
@@ -217,7 +220,8 @@ struct Position {
     from: u64,
 }
 
-/// Returns a chunk of the journal, starting at the byte `from`.
+/// Returns a chunk of the journal, starting at the byte `from`. The headers say why the journal has ended, if it has,
+/// or else up to which time it is complete, if this is its last chunk.
 async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Position>) -> Response {
     let answer = move |gateway: &mut Gateway, _: &Ports| {
         let bytes = match gateway.journal(from, JOURNAL_BYTES) {

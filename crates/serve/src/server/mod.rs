@@ -163,6 +163,7 @@ impl Server {
             .map_err(ServeError::Tls)?
             .unzip();
 
+        // The cluster, and the channel through which the sockets and the API reach it.
         let now_ms = cluster::now_us().cast_signed() / 1_000;
         let gateway =
             Gateway::new(options.scenario, now_ms, options.journal, options.limits)?.with_users(options.users);
@@ -173,6 +174,7 @@ impl Server {
         let shared = socket::SharedSocketState::new(sender, tls);
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
 
+        // The HTTP API, and the addresses to tell the user.
         let listener = ports.open_for_http(options.http_port).await?;
         let http_port = listener
             .local_addr()

@@ -76,15 +76,18 @@ impl Ports {
             ports: Vec::new(),
             shared: Arc::new(shared),
         };
-        let mut tries = if first == 0 { 100 } else { 1 };
+        let mut tries_left = if first == 0 { 100 } else { 1 };
         loop {
             if first == 0 {
                 // Pick one of 600 blocks of 20 ports, enough for all brokers, below the range of ephemeral ports.
-                this.first = 20_000 + (getrandom::u32().unwrap_or(tries) % 600) as u16 * 20;
+                // Without a random number, the counter still gives each try another block.
+                let block = getrandom::u32().unwrap_or(tries_left) % 600;
+                this.first = 20_000 + block as u16 * 20;
             }
             let bind = |port| {
                 let address = (host, port).into();
                 listen(address).map_err(|source| {
+                    // The error names the command-line option that the user has to change.
                     let option = match source.kind() {
                         io::ErrorKind::AddrNotAvailable => "--host",
                         _ => "--port",
@@ -96,7 +99,7 @@ impl Ports {
                     }
                 })
             };
-            tries -= 1;
+            tries_left -= 1;
             match (this.first..)
                 .take(brokers.into())
                 .map(bind)
@@ -110,7 +113,7 @@ impl Ports {
                         .collect();
                     return Ok(this);
                 }
-                Err(error) if tries == 0 => return Err(error),
+                Err(error) if tries_left == 0 => return Err(error),
                 Err(_) => tokio::task::yield_now().await,
             }
         }
@@ -169,7 +172,9 @@ impl Ports {
                 (Port::Open(task), true) => Port::Open(task),
                 (Port::Open(task), false) => {
                     task.abort();
+                    // The task owns the listener, so the port is closed only once it has ended.
                     _ = task.await;
+                    // The simulation closes only the connections that have sent a request.
                     gateway.close_unused(broker);
                     Port::Closed
                 }

@@ -74,6 +74,7 @@ impl SocketHandle {
 pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<SharedSocketState>) {
     _ = stream.set_nodelay(true);
     let id = SocketId(shared.last_id.fetch_add(1, Ordering::Relaxed));
+    // The flow control that this task shares with the cluster.
     let flow = Arc::new(Flow {
         requests: Semaphore::new(ServeLimits::IN_FLIGHT_REQUESTS),
         unwritten_bytes: AtomicUsize::new(0),
@@ -91,6 +92,7 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
             },
         ))
         .await;
+    // The probe is a second handle to the socket, which detects a hang-up while the stream is not being read.
     let end_reason = match (with_hang_up_probe(stream), &shared.tls) {
         (Err(error), _) => Some(error.to_string()),
         (Ok((stream, probe)), None) => talk(stream, probe, id, queue, &flow, &shared).await,

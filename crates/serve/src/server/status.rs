@@ -6,6 +6,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::sim::ProcessState;
 use serde_json::{Value, json};
 
+/// Returns the body of `GET /api/status`: the brokers, the topics, and the resource limit that was reached, if any.
 pub(super) fn status(gateway: &Gateway, ports: &Ports) -> Value {
     let world = gateway.world();
     let image = world.metadata();
