@@ -49,6 +49,8 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
     range.ok_or_else(|| "write 1 to 10 000 seeds as FROM..TO, such as 100..300".to_owned())
 }
 
+/// Runs `partitura challenge`: tests a design against the requirements of a challenge, and prints the verdicts. Fails
+/// if the design does not pass.
 pub(crate) fn challenge(args: &Args) -> Result<(), Failure> {
     let scenario = Rc::new(read_challenge(&args.challenge)?);
     let plan = read_design(&scenario, &args.design)?;
@@ -69,6 +71,7 @@ pub(crate) fn challenge(args: &Args) -> Result<(), Failure> {
     }
 }
 
+/// Loads the built-in challenge `name`, or else the scenario file at that path, which must have a challenge.
 fn read_challenge(name: &str) -> Result<Scenario, Failure> {
     let ids = CHALLENGES.map(|(id, _)| id);
     let built_in = if ids.contains(&name) {
@@ -124,6 +127,7 @@ fn link_fragment(text: &str) -> Option<&str> {
 
 /// Simulates all runs of the examination in parallel on all cores.
 fn play(mut examination: Examination) -> Result<Examination, Failure> {
+    // The objections that an interviewer would raise are found once, apart from the runs.
     examination.objections = Some(examination.design.objections().map_err(Failure::BadInput)?);
     let design = examination.design.clone();
     let shared = Mutex::new(examination);
@@ -159,6 +163,7 @@ fn watch_link(verdict: &RequirementVerdict, plan: &Plan) -> Option<String> {
     link.to_fragment().ok().map(|fragment| format!("#{fragment}"))
 }
 
+/// Formats the verdict on each requirement, an interviewer's objections, the cost and the follow-up questions.
 fn as_text(examination: &Examination, plan: &Plan) -> String {
     let challenge = &examination.design.challenge;
     let verdicts = examination.verdicts();
@@ -217,19 +222,17 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
     text
 }
 
+/// Returns the result of the examination for `--json`. Each `watch` is a link that replays a run.
 fn as_json(examination: &Examination, plan: &Plan) -> Value {
     let result = |title: &str, verdict: &RequirementVerdict| {
         // The amount of `Late` is a time in microseconds, and is written in seconds. The others are counts.
         let metrics = verdict.amounts.iter().map(|(violation, amount)| {
-            let seconds = || format_seconds(*amount).parse().unwrap_or_default();
-            (
-                violation.name().to_owned(),
-                if *violation == ViolationKind::Late {
-                    seconds()
-                } else {
-                    json!(amount)
-                },
-            )
+            let figure: Value = if *violation == ViolationKind::Late {
+                format_seconds(*amount).parse().unwrap_or_default()
+            } else {
+                json!(amount)
+            };
+            (violation.name().to_owned(), figure)
         });
         json!({
             "title": title,

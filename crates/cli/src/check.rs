@@ -17,12 +17,13 @@ pub(crate) struct Args {
     files: Vec<PathBuf>,
 }
 
-/// Checks all files. Returns the worst failure.
+/// Checks all files, and returns the worst failure. A file that is not a scenario is worse than a failed check.
 pub(crate) fn check(args: &Args) -> Result<(), Failure> {
     let mut worst = Ok(());
     for path in &args.files {
         match check_file(path) {
             Ok(()) => {}
+            // With several files, report the bad one now and go on with the others.
             Err(Failure::BadInput(message)) if args.files.len() > 1 => {
                 eprintln!("partitura: {message}");
                 worst = Err(Failure::BadInput("not every file is a scenario".to_owned()));
@@ -35,6 +36,7 @@ pub(crate) fn check(args: &Args) -> Result<(), Failure> {
     worst
 }
 
+/// Plays a scenario file and verifies its checkpoints. Prints a summary, or each failure.
 fn check_file(path: &Path) -> Result<(), Failure> {
     let name = path.display();
     let scenario = read_scenario(path)?;

@@ -108,9 +108,8 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
                 .into_iter()
                 .filter(|default| !is_set(default))
                 .chain(args.set.iter().map(String::as_str));
-            ConsoleRun::open(&read_link(
-                &settings.fold(NEW_CLUSTER.to_owned(), |link, setting| link + ";" + setting),
-            )?)
+            let link = settings.fold(NEW_CLUSTER.to_owned(), |link, setting| link + ";" + setting);
+            ConsoleRun::open(&read_link(&link)?)
         }
     };
     run.map_err(Failure::BadInput)
@@ -138,6 +137,8 @@ impl Console {
 
     /// Advances the simulation and prints the output until the command is done. Interrupts a command that never ends.
     fn play(&mut self) -> Result<(), Failure> {
+        // How long the current command has run, if it is one that never ends. Simulated time passes too fast for the
+        // user to press Ctrl-C, so the console does it.
         let mut endless_us = 0;
         loop {
             self.terminal.poll(&mut self.run);

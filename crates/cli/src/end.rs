@@ -38,9 +38,10 @@ impl Failure {
     }
 }
 
-/// Prints the reason of a failure, and returns the exit status.
+/// Prints the reason of a failure, and returns the exit status: 1 for a failed check or write, and 2 for bad input.
 pub(crate) fn exit_code(done: Result<(), Failure>) -> ExitCode {
     match done {
+        // A reader that closes the pipe early, such as `head`, is not an error.
         Ok(()) | Err(Failure::BrokenPipe) => ExitCode::SUCCESS,
         Err(Failure::Status(status)) => ExitCode::from(status),
         Err(Failure::CheckFailed) => ExitCode::from(1),

@@ -26,6 +26,8 @@ pub(crate) struct Args {
     force: bool,
 }
 
+/// Runs `partitura export`: writes a design as files for a real cluster, and lists them. Overwrites none without
+/// `--force`.
 pub(crate) fn export(args: &Args) -> Result<(), Failure> {
     let files = design_files(&read_design(&args.file)?);
     let mut paths = files.iter().map(|file| args.to.join(&file.name));

@@ -52,10 +52,12 @@ pub(crate) fn read_lesson(path: &Path) -> Result<String, Failure> {
     }
 }
 
+/// Reads a UTF-8 file of at most [`MAX_BYTES`]. An error names the file.
 pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
     let cannot = |error: std::io::Error| bad(format!("cannot read the file: {error}"));
     let mut bytes = Vec::new();
+    // Reading one byte more than the limit shows whether the file exceeds it.
     File::open(path)
         .map_err(cannot)?
         .take(MAX_BYTES + 1)
@@ -91,6 +93,7 @@ pub(crate) fn fragment_of_argument(source: &Path) -> Option<&str> {
 /// Parses the fragment of a link. If the link is damaged, the error lists all its problems. If it is outdated, prints a
 /// notice of what no longer applies.
 pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
+    // A fragment is a version and further parts, separated by `;`. A shell cuts an unquoted one after the version.
     if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
         let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";
         return Err(Failure::BadInput(message.to_owned()));

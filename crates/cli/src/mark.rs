@@ -26,6 +26,8 @@ pub(crate) struct Args {
     csv: bool,
 }
 
+/// Runs `partitura mark`: grades the work that students have handed in, and prints the mark sheet. An input is a link,
+/// a file, or `-` for standard input. Problems with inputs are reported after the sheet.
 pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
     let mut marking = Marking::default();
     for (index, input) in args.inputs.iter().enumerate() {
@@ -75,6 +77,8 @@ fn read(source: impl Read) -> std::io::Result<String> {
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
+/// Formats the mark sheet: a table with a row for each student and numbered columns, a legend of those numbers, the
+/// notes on each student, and a warning that results can be forged.
 fn as_text(sheet: &MarkSheet) -> String {
     let numbers: Vec<String> = (1..=sheet.columns.len()).map(|number| number.to_string()).collect();
     let head: Vec<&str> = ["name", "guesses made", "requirements met"]

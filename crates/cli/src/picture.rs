@@ -37,6 +37,7 @@ enum ThemeName {
     Dark,
 }
 
+/// Runs `partitura picture`: prints the picture of a lesson's step as SVG. Steps are numbered from 1.
 pub(crate) fn picture(args: &Args) -> Result<(), Failure> {
     let lesson = read_scenario(&args.lesson)?;
     let id = lesson.id.clone();

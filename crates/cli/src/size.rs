@@ -52,6 +52,7 @@ Fields in the --json output:
 #[derive(Debug)]
 struct InputOptions(SizingInputs);
 
+/// Builds the command-line option for one input of the sizing calculator. Thin spaces in numbers become plain spaces.
 fn option(input: &'static SizingInput) -> Arg {
     let help = format!("{}: {} [default: {}]", input.label, input.range(), input.default).replace(THIN_SPACE, " ");
     let source = input.source.map(|source| format!(" {}: {}", source.name, source.url));
@@ -112,6 +113,8 @@ fn play(size: &ClusterSize) -> (String, Option<String>) {
     played.unwrap_or_else(|refusal| (refusal, None))
 }
 
+/// Formats the size of a cluster with its inputs and its derivation: the rough calculation for a whiteboard if
+/// `is_whiteboard`, and otherwise the formulas.
 fn to_text(size: &ClusterSize, is_whiteboard: bool) -> String {
     let metrics = size
         .metrics()
@@ -158,6 +161,7 @@ fn whiteboard(size: &ClusterSize) -> String {
     format!("{}\n\n{}", section("On a whiteboard", steps), WhiteboardStep::ADVICE)
 }
 
+/// Returns the size of a cluster with its inputs and its derivation, for `--json`.
 fn to_json(size: &ClusterSize) -> Value {
     let need = |resource: BrokerResource| (resource.name().to_owned(), size.brokers_for(resource).into());
     // A run that simulates this cluster. If none fits, the summary says why, and there is no link.
@@ -168,6 +172,7 @@ fn to_json(size: &ClusterSize) -> Value {
         "brokers": size.brokers,
         "partitions": size.partitions,
         "consumers": size.consumers,
+        // If no resource needs more brokers, their number is the replication factor.
         "brokers_set_by": size.brokers_set_by().map_or("copies", BrokerResource::name),
         "partitions_set_by": size.partitions_reason(),
         "brokers_for": Map::from_iter(BrokerResource::ALL.map(need)),

@@ -129,6 +129,7 @@ struct Offsets {
 }
 
 impl Step {
+    /// Takes a snapshot of the cluster for the lesson step with this number and title.
     fn of(step: usize, title: String, focus: Focus) -> Self {
         let view = focus.view();
         Self {
@@ -222,6 +223,7 @@ impl Records {
 }
 
 impl Broker {
+    /// Describes a broker. `ids` maps the engine's broker numbers to the configured ids.
     fn of(view: &BrokerView, ids: &BrokerIds) -> Self {
         let process = match view.process {
             ProcessState::Running => "running",
@@ -244,7 +246,9 @@ impl Broker {
 }
 
 impl Partition {
+    /// Describes a partition, with the offsets of its leader's replica. Brokers appear with their configured ids.
     fn of(row: &PartitionView, view: &ClusterView) -> Self {
+        // A former leader may still believe that it leads, so the replica must also be the elected one.
         let is_leader = |replica: &&partitura_engine::observe::ReplicaView| {
             replica.partition == row.index && replica.is_leader && Some(replica.broker) == row.leader
         };
@@ -265,6 +269,7 @@ impl Partition {
 }
 
 impl Group {
+    /// Describes a group with its members and offsets, like `kafka-consumer-groups --describe`.
     fn of(view: &GroupView, ids: &BrokerIds) -> Self {
         let members = view.member_list.iter().map(|member| Member {
             consumer: member.consumer,
@@ -276,6 +281,7 @@ impl Group {
             partition: partition.partition,
             current_offset: partition.committed,
             log_end_offset: partition.end,
+            // Without a live leader the end is unknown, and so is the lag.
             lag: partition.end.map(|_| partition.lag),
             owner: partition.owner,
         });

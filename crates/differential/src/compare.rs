@@ -43,7 +43,8 @@ pub(crate) struct Row {
     pub(crate) verdict: Verdict,
 }
 
-/// Returns a row for each metric, and one for the placement of keys.
+/// Compares a recording of real Kafka with simulated runs. Returns a row for the placement of keys, and then one for
+/// each metric. Runs with further seeds are added until each real value is within tolerance, up to `SEEDS` runs.
 pub(crate) fn compare(experiment: &Experiment, recording: &Recording) -> Vec<Row> {
     let (world, placement) = placement::simulate(experiment);
     let metrics = metrics_of(&world);
@@ -60,7 +61,7 @@ pub(crate) fn compare(experiment: &Experiment, recording: &Recording) -> Vec<Row
         rows = indexed
             .map(|(index, metric)| comparison.row(index, *metric, metric.name(world.setup())))
             .collect();
-        // Further seeds could only widen the ranges.
+        // Further seeds could only widen the simulated ranges, so they cannot undo an agreement.
         if rows.iter().all(|row: &Row| row.verdict != Verdict::Differs) {
             break;
         }
@@ -69,6 +70,8 @@ pub(crate) fn compare(experiment: &Experiment, recording: &Recording) -> Vec<Row
     rows
 }
 
+/// Compares the partitions of the keys that both sides have. The row shows the first key that differs, if any. Returns
+/// `None` if the recording has no keys.
 fn placement_row(simulated: &Placement, real: &Placement) -> Option<Row> {
     let common: Vec<&String> = real.keys().filter(|key| simulated.contains_key(*key)).collect();
     if let Some(key) = common.iter().find(|key| simulated[**key] != real[**key]) {
@@ -120,6 +123,7 @@ impl Comparison<'_> {
         let points = self.points(index, metric, &name);
         let differs = |point: &&Point| !kind.accepts(point.real, &point.candidates, workload, self.experiment.end_us);
 
+        // The row shows one sample: the first that differs, or else the one with the highest real value.
         let (shown, verdict) = match (
             points.iter().find(differs),
             points.iter().max_by_key(|point| point.real),
@@ -154,10 +158,12 @@ impl Comparison<'_> {
         }
     }
 
-    /// Pairs each recorded sample of a metric with the simulated values around its time.
+    /// Pairs each recorded sample of a metric with the simulated values around its time. The simulated runs have the
+    /// metric at `index`, and the recording has it under `name`.
     fn points(&self, index: usize, metric: ComparedMetric, name: &str) -> Vec<Point> {
         let kind = metric.quantity.kind();
-        // Another seed makes a few more or fewer records, so a total is shifted to the recorded workload.
+        // A workload is the number of records generated for a topic. Another seed makes a few more or fewer, so a total
+        // is shifted by the difference from the recorded workload.
         let adjusted = |run: &SimulatedRun, value: u64| match kind {
             Kind::Total => {
                 (value + self.recording.workloads[metric.topic.0]).saturating_sub(run.workloads[metric.topic.0])
@@ -171,6 +177,7 @@ impl Comparison<'_> {
         };
 
         let mut recorded = self.recording.metrics.get(name).cloned().unwrap_or_default();
+        // A real sample can catch a brief state, as in a rebalance, that the simulated samples miss.
         if kind == Kind::State {
             recorded = without_transients(&recorded);
         }

@@ -38,7 +38,8 @@ impl Driver {
         Ok(Self { java_arguments })
     }
 
-    /// Plays a plan on a new cluster. [`last_run`] reads the results from `folder`.
+    /// Plays a plan on a new cluster of real Kafka, through the Java driver. `folder` is emptied, and then gets the
+    /// plan, the history of the run, and a fingerprint by which [`last_run`] recognises the scenario.
     pub(crate) fn play(&self, experiment: &Experiment, plan: &Plan, folder: &Path) -> Result<()> {
         if folder.exists() {
             fs::remove_dir_all(folder)?;
@@ -52,7 +53,7 @@ impl Driver {
             .args([folder.join(PLAN), folder.join(HISTORY)])
             .stdin(Stdio::piped())
             .spawn()?;
-        // The driver stops its brokers when this pipe closes, which `wait` would do at once.
+        // The driver stops its brokers when its standard input closes. `wait` would close it at once, so hold it here.
         let _pipe = child.stdin.take();
         if !child.wait()?.success() {
             return Err("the driver failed: see above".into());

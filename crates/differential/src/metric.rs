@@ -41,6 +41,7 @@ pub(crate) enum Quantity {
 }
 
 impl Quantity {
+    /// Returns the quantity's name in the report, and its kind, which decides the tolerance of the comparison.
     fn label_and_kind(self) -> (&'static str, Kind) {
         match self {
             Self::Acknowledged => ("acknowledged", Kind::Total),
@@ -109,7 +110,8 @@ impl ComparedMetric {
     }
 }
 
-/// Returns the metrics of a run that has been played to its end.
+/// Returns the metrics to compare for a run that has been played to its end: those of each topic with producers, and of
+/// each group that reads it.
 pub(crate) fn metrics_of(world: &World) -> Vec<ComparedMetric> {
     let mut metrics = Vec::new();
     let mut add = |quantities: Vec<Quantity>, topic, group| {
@@ -149,6 +151,7 @@ fn of_topic(focus: Focus) -> Vec<Quantity> {
     let policy = Setting::CLEANUP_POLICY.read_of(Some(focus.topic.0), focus.setup());
     // A client cannot tell a lost record from a compacted one.
     if !policy.contains("compact") {
+        // The report lists it right after `Acknowledged`.
         quantities.insert(1, Lost);
     }
     // What is left in the log is compared only if records were removed from it.
@@ -178,7 +181,8 @@ fn of_group(focus: Focus) -> Vec<Quantity> {
         quantities.extend([DeadLetters, Redriven]);
     }
     quantities.push(OwnedPartitions);
-    // Other assignors depend on the order in which the members joined, or on their random ids.
+    // The owner of each partition is compared only with the range assignor. Others depend on the order in which the
+    // members joined, or on their random ids.
     let consumer = &focus.group().consumer;
     if consumer.protocol == Protocol::Classic && consumer.strategies[0] == Strategy::Range {
         quantities.extend((0..focus.topic().partitions).map(Owner));

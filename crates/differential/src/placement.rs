@@ -16,7 +16,7 @@ const SAMPLE_KEYS: usize = 24;
 
 /// Plays an experiment with its own seed. Returns the finished world, and the placement of all keys that were hashed.
 pub(crate) fn simulate(experiment: &Experiment) -> (World, Placement) {
-    // Few enough that the trace still has all their events.
+    // The trace drops old events, so the world runs in rounds that are short enough for it to keep all of theirs.
     const INPUTS_PER_ROUND: u32 = 20;
     // Run 0 has the scenario's own seed.
     let mut world = experiment.start(0);
@@ -43,7 +43,9 @@ pub(crate) fn simulate(experiment: &Experiment) -> (World, Placement) {
     let mut placement = Placement::new();
     for (producer, key, partition) in placed {
         let focus = world.on_topic(world.topic_of(NodeId::Producer(producer)).unwrap_or(TopicIndex::FIRST));
-        if focus.partitioner_of(producer).by_key().hash().is_some() && !focus.topic().producer.partitioner_ignore_keys {
+        // Only a hashed key must reach the same partition in real Kafka.
+        let has_hash = focus.partitioner_of(producer).by_key().hash().is_some();
+        if has_hash && !focus.topic().producer.partitioner_ignore_keys {
             let name = format!("{}/{}", focus.topic().name, world.dictionary().key_text(key));
             placement.entry(name).or_default().insert(partition);
         }
@@ -56,6 +58,7 @@ pub(crate) fn simulate(experiment: &Experiment) -> (World, Placement) {
 pub(crate) fn sample_real(plan: &Plan, history: &History, simulated: &Placement) -> Placement {
     let mut real = Placement::new();
     for done in &history.completions {
+        // A record that `send()` itself refuses has a negative partition, and is left out.
         if let (Some(key), Ok(partition)) = (&plan.sends[done.record].key, u16::try_from(done.partition)) {
             real.entry(format!("{}/{key}", plan.topic_of(done.record)))
                 .or_default()
@@ -67,6 +70,7 @@ pub(crate) fn sample_real(plan: &Plan, history: &History, simulated: &Placement)
     let (same, different): (Placement, Placement) = real
         .into_iter()
         .partition(|(key, partitions)| simulated[key] == *partitions);
+    // Spread the sample evenly over the keys that agree.
     let stride = same.len().div_ceil(SAMPLE_KEYS).max(1);
     different
         .into_iter()

@@ -30,6 +30,7 @@ impl RealRun<'_> {
             Quantity::Duplicated => self.duplicated()?,
             Quantity::SlowestAck => self.longest_since_send(self.acknowledged().map(|done| (done.record, done.at_us))),
             Quantity::MaxShare => self.max_share(),
+            // The records that the application has, but for which `send()` has not returned yet.
             Quantity::SourceBacklog => self.workload() - self.returned_sends(),
             // Tombstones do not count.
             Quantity::Stored => count(
@@ -54,6 +55,7 @@ impl RealRun<'_> {
             }
             Quantity::FailedAttempts => outcomes(Outcome::Failed),
             Quantity::Skipped => outcomes(Outcome::Skipped),
+            // Only those that are still waiting in the dead-letter queue.
             Quantity::DeadLetters => outcomes(Outcome::DeadLettered).saturating_sub(outcomes(Outcome::Redriven)),
             Quantity::Redriven => outcomes(Outcome::Redriven),
             Quantity::OwnedPartitions => count(self.owners()?.map(|owner| owner.partition).collect::<BTreeSet<_>>()),

@@ -18,7 +18,8 @@ pub(crate) struct SimulatedRun {
 }
 
 impl SimulatedRun {
-    /// Plays one of an experiment's [runs](Experiment::start).
+    /// Simulates one of an experiment's [runs](Experiment::start), and samples each metric every `STEP_US`. `run`
+    /// chooses the seed of the traffic.
     pub(crate) fn play(experiment: &Experiment, run: u64, metrics: &[ComparedMetric]) -> Self {
         let mut world = experiment.start(run);
         let mut samples = vec![Vec::new(); metrics.len()];
@@ -65,7 +66,7 @@ fn read_all(world: &World, metrics: &[ComparedMetric], is_end: bool) -> Vec<Opti
             }
             values.push(match &mut readings {
                 Some(readings) => Some(read(*quantity, readings)),
-                // An action adds this group later, so all records are still ahead of it.
+                // The group does not exist yet, because an action adds it later. So all records are still ahead of it.
                 None if *quantity == Quantity::Backlog => Some(world.on_topic(related[0].topic).writes().sent),
                 None => Some(0),
             });
@@ -87,6 +88,7 @@ fn read(quantity: Quantity, readings: &mut Readings) -> u64 {
     let metric = match quantity {
         Quantity::Leader(partition) => return get(Metric::LEADER, Some(partition)),
         Quantity::Owner(partition) => return get(Metric::OWNER, Some(partition)),
+        // Consumers are numbered from 1, so an owner of 0 means none.
         Quantity::OwnedPartitions => {
             let partitions = 0..get(Metric::PARTITIONS, None) as u16;
             return partitions
@@ -94,6 +96,7 @@ fn read(quantity: Quantity, readings: &mut Readings) -> u64 {
                 .count() as u64;
         }
         Quantity::Backlog => {
+            // `EFFECTS` counts the records that were processed into the sink, each once.
             let finished = get(Metric::EFFECTS, None) + get(Metric::SKIPPED, None);
             return get(Metric::SENT, None).saturating_sub(finished);
         }

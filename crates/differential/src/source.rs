@@ -7,8 +7,8 @@ use partitura_engine::setup::did_you_mean;
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
 use partitura_run::link::Link;
 
-/// Reads lessons, files and links, or without any, all lessons that the driver can play. Fails if one of the named
-/// scenarios cannot be played, before any time is spent on the others.
+/// Reads an experiment from each of `sources`, which are lessons, files or links. If there are none, takes all lessons
+/// that the driver can play. Fails if a named scenario cannot be played, before any time is spent on the others.
 pub(crate) fn read_all(sources: &[String]) -> Result<Vec<Experiment>> {
     let mut experiments = Vec::new();
     if sources.is_empty() {
@@ -47,11 +47,14 @@ pub(crate) fn read(source: &str) -> Result<Scenario> {
     Ok(Scenario::parse(&text).map_err(|errors| errors.to_string())?)
 }
 
+/// Turns the URL fragment of a run into a scenario. The user's actions join its script, and it lasts at least until the
+/// last of them.
 fn read_link(fragment: &str) -> Result<Scenario> {
     let (link, problems) = Link::parse(fragment);
     if let Some(problem) = problems.first() {
         return Err(format!("the link is damaged: {problem}").into());
     }
+    // A link has a right plan if it shows two runs side by side.
     if link.right_plan(link.lesson()).is_some() {
         return Err("the link compares two runs: give each its own link".into());
     }
@@ -63,7 +66,7 @@ fn read_link(fragment: &str) -> Result<Scenario> {
         scenario.until_us = scenario.until_us.max(action.at_us);
         scenario.setup.commands.push((action.at_us, action.command));
     }
-    // With the lesson's id, it would replace the lesson's recording.
+    // The id names the recording. With the id of the link's lesson, this run would replace the lesson's recording.
     scenario.id = format!("link-{:08x}", scenario.fingerprint());
     Ok(scenario)
 }

@@ -55,6 +55,8 @@ impl Kind {
                 let missing: Vec<u64> = simulated.iter().map(|total| workload.saturating_sub(*total)).collect();
                 return real <= workload && Self::Count.accepts(workload - real, &missing, workload, duration_us);
             }
+            // A count on which all seeds agree, such as zero lost records, must be exact. Otherwise the slack is half
+            // the width of their range.
             Self::Count if min == max => return real == min,
             Self::Count => (max - min).div_ceil(2),
             Self::Time => TIME_SLACK_US,

@@ -48,7 +48,8 @@ const BROKER_FAULTS: [Script; 4] = [
     &[(9, "pause:b2"), (22, "resume:b2")],
 ];
 
-/// Returns the variation with this name, or `None` if the name is not `variation-N`.
+/// Returns the scenario `variation-N`: a core lesson with settings and a fault that are drawn from the seed N. Returns
+/// `None` for any other name.
 pub(crate) fn named(name: &str) -> Option<Scenario> {
     let number: u64 = name.strip_prefix("variation-")?.parse().ok()?;
     let mut random = Random::named(number, "variation");

@@ -124,6 +124,7 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
     values.skip(&[Setting::FAILURE_POLICY, Setting::RETRY_DELAYS_MS, Setting::DEAD_LETTERS]);
 
     let wait = |attempts: u32| Some(format!("{} ms", application.delays.after(attempts)?.div_ceil(1_000)));
+    // The delays after attempt 1, 2 and so on, until they are used up.
     let waits = joined((1..).map_while(wait), ", ");
     let mut duties = vec![match application.policy {
         FailurePolicy::Stop if is_streams => "End at a record that fails.".to_owned(),
@@ -141,6 +142,7 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
         }
     }];
 
+    // Each retry topic, or tier, has a group of its own. If transactions write to it, it must skip aborted records.
     let isolation = if application.has_transactions() {
         " and isolation.level=read_committed"
     } else {

@@ -86,6 +86,7 @@ impl Node {
     }
 }
 
+/// Generates `compose.yaml`, which runs the brokers and controllers of the design, and creates its topics.
 pub(crate) fn file(setup: &Setup) -> DesignFile {
     let nodes = nodes(setup);
     let values = SettingValues::of_cluster(setup);
@@ -125,7 +126,7 @@ pub(crate) fn file(setup: &Setup) -> DesignFile {
     lines.into_file("compose.yaml".to_owned())
 }
 
-/// Returns the brokers, followed by the dedicated controllers, which get ids that no broker has.
+/// Returns the brokers, followed by the dedicated controllers, which get the first ids from 101 on that no broker has.
 fn nodes(setup: &Setup) -> Vec<Node> {
     let combined_nodes = if setup.combined {
         setup.controllers.min(setup.brokers)
@@ -148,6 +149,7 @@ fn nodes(setup: &Setup) -> Vec<Node> {
     nodes
 }
 
+/// Returns the configs that all brokers and controllers share: the quorum, the listeners, and the server configs.
 fn shared_settings(setup: &Setup, nodes: &[Node], values: &SettingValues) -> Settings {
     let controllers = nodes.iter().filter(|node| node.is_controller);
     let voters = controllers.map(|node| format!("{}@{}:{CONTROLLER_PORT}", node.id, node.name()));
@@ -188,6 +190,7 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
             Setting::TRANSACTION_STATE_LOG_MIN_ISR.name,
             replica_count(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(transaction_log_replicas),
         ),
+        // Kafka's defaults for these are 3 and 2.
         ("share.coordinator.state.topic.replication.factor", setup.brokers.min(3)),
         ("share.coordinator.state.topic.min.isr", setup.brokers.min(2)),
     ];
@@ -207,7 +210,7 @@ fn server_settings(setup: &Setup, values: &SettingValues) -> Settings {
     }));
     let mut all: Settings = all.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
 
-    // A value outside the default range needs a wider range, too.
+    // A broker accepts these settings only within a range. For a value outside the default range, move that bound, too.
     for (setting, [min, max]) in BOUNDED {
         let Some(value) = values.changed(setting) else {
             continue;
@@ -249,6 +252,7 @@ fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
         lines.line(format_args!(
             "    ports: [\"127.0.0.1:{port}:{port}\"]\n    healthcheck:"
         ));
+        // The broker counts as healthy once bash can open a TCP connection to it.
         lines.line(format_args!(
             "      test: [CMD, bash, -c, \"</dev/tcp/localhost/{INTERNAL_PORT}\"]"
         ));
@@ -259,7 +263,7 @@ fn service(lines: &mut CommentedFile, setup: &Setup, node: &Node) {
             "advertised.listeners",
             format!("INTERNAL://{name}:{INTERNAL_PORT},HOST://localhost:{port}"),
         ));
-        // A broker that was added during the run is in the next rack.
+        // A broker that was added during the run has no rack in the setup. It gets one round robin, if there are any.
         let racks = setup.rack_names();
         let rack = setup
             .rack_of(broker)

@@ -67,6 +67,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     } else {
         consumer(&mut lines, setup, group, &values);
     }
+    // The configs that all clients share are kept with the group's first topic.
     let shared = SettingValues::of_topic(setup, setup.topics_of(group)[0]).all_changed(OF_ALL_CLIENTS);
     shared.iter().for_each(|(name, value)| lines.set(name, value));
     identity(
@@ -90,6 +91,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     ]);
     values.list_the_rest(&mut lines);
 
+    // Retries, dead letters and results need a producer. For results, Kafka Streams brings its own.
     let has_producer = application.forwards_records() || (application.has_output() && !is_streams);
     let is_transactional = application.has_transactions() && !is_streams;
     let mut files = vec![lines.into_file(format!("{stem}-{name}"))];
@@ -125,7 +127,7 @@ fn consumer(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values:
     let protocol = group_setup.consumer.protocol;
     lines.set(Setting::GROUP_ID, group_setup.name());
     deserializers(lines);
-    // For these two, the simulator's default is not Kafka's.
+    // Always write these two, because the simulator's default is not Kafka's.
     lines.set(Setting::AUTO_OFFSET_RESET, values.get(Setting::AUTO_OFFSET_RESET));
     lines.set(
         Setting::ENABLE_AUTO_COMMIT,
@@ -215,7 +217,7 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
         lines.set("processing.exception.handler", handler);
     }
 
-    // For these, Kafka Streams has other defaults than the clients.
+    // Always write these, because Kafka Streams has other defaults for them than the clients.
     for name in [Setting::AUTO_OFFSET_RESET, Setting::MAX_POLL_RECORDS] {
         lines.set(format!("main.consumer.{name}"), values.get(name));
     }
@@ -227,6 +229,7 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
         );
     }
 
+    // Read it even if it is not written, which keeps it out of the list of remaining settings.
     let isolation = values.all_changed(&[Setting::ISOLATION_LEVEL]);
     let mut consumer_configs = allowed(values, OF_FETCHING, protocol);
     // With exactly-once, Kafka Streams sets the isolation level itself.
@@ -242,6 +245,7 @@ fn streams(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values: 
 }
 
 /// Writes `client.id`, `group.instance.id` and `client.rack`, if they are set. `prefix` goes before the last two.
+/// Where instances differ, the file has the values of the first.
 fn identity(lines: &mut CommentedFile, setup: &Setup, prefix: &str, values: &SettingValues) {
     if let Some(id) = values.changed(Setting::GROUP_CLIENT_ID) {
         lines.set(Setting::CLIENT_ID, id);

@@ -7,6 +7,7 @@ use partitura_engine::base::{GroupIndex, System};
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
+/// Generates the shell script that grants each user of the design the ACLs that it needs.
 pub(crate) fn script(setup: &Setup) -> DesignFile {
     let mut lines = CommentedFile::new(
         "#!/bin/sh\n",

@@ -103,7 +103,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex, is_transactional: bool)
     if !group_setup.application.has_output() {
         // The application calls `flush()` after each retry record or dead letter.
         changes.push((Setting::LINGER_MS, "0"));
-        // The producer settings of `retry.producer`.
+        // Then the overrides that the setting `retry.producer` lists, as pairs of name and value.
         let overrides = group_setup.application.copies.producer.0.iter();
         changes.extend(overrides.filter_map(|(name, value)| Some((Setting::find(name)?, value.as_str()))));
     }
@@ -153,7 +153,7 @@ fn settings(lines: &mut CommentedFile, setup: &Setup, config: &ProducerConfig, v
         );
     }
     lines.set(Setting::ACKS, values.get(Setting::ACKS));
-    // Kafka refuses an explicit `true` that the other settings do not allow.
+    // Write the effective value, because Kafka refuses an explicit `true` that `acks` or `retries` rule out.
     lines.set(Setting::ENABLE_IDEMPOTENCE, config.is_idempotent());
     // These two are written from `config`, so they must not be listed as missing from the file.
     values.skip(&[Setting::ENABLE_IDEMPOTENCE, Setting::DELIVERY_TIMEOUT_MS]);

@@ -73,6 +73,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
             setup.brokers,
         );
         let ids = |replicas: &Vec<BrokerId>| joined(replicas.iter().map(|broker| setup.broker_ids.of(*broker)), ":");
+        // A manual assignment takes the place of the options for the partition count and the replication factor.
         let size = match assignment {
             Some(assignment) => format!("--replica-assignment {}", joined(assignment.iter().map(ids), ",")),
             None => size(setup, index),
@@ -160,6 +161,7 @@ fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
     let cluster = SettingValues::of_cluster(setup);
     let dead_letter_topic = cluster.get(DEAD_LETTERS);
     let mut configs = cluster.all_changed(OF_SHARE_GROUPS);
+    // Share groups have a dead-letter topic only if its name has the required prefix.
     if setup.share_groups().next().is_some() && dead_letter_topic.starts_with(DEAD_LETTER_PREFIX) {
         lines.paragraph("For the records that share groups give up (KIP-1191).");
         let mut topic_configs = vec![("errors.deadletterqueue.group.enable", "true".to_owned())];
@@ -174,7 +176,7 @@ fn share_groups(lines: &mut CommentedFile, setup: &Setup) {
                 &topic_configs,
             );
         }
-        // By default, a dead letter has neither a key nor a value.
+        // Without this, a dead letter has neither a key nor a value.
         configs.push(("errors.deadletterqueue.copy.record.enable", "true".to_owned()));
     }
 
@@ -194,6 +196,7 @@ fn create(lines: &mut CommentedFile, name: &str, size: &str, configs: &[(&str, S
         let name = name.strip_prefix("log.").unwrap_or(name);
         format!(" \\\n  --config {name}={}", quote(value))
     };
+    // `kafka-topics.sh` refuses an empty list, so such configs are set afterwards, by `kafka-configs.sh`.
     let (empty, given): (Vec<_>, Vec<_>) = configs.iter().partition(|(_, value)| value.is_empty());
     let name = quote(name);
     let options = joined(given.into_iter().map(option), "");

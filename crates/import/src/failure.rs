@@ -55,11 +55,13 @@ impl BrokerFailure {
 
     /// Lists `partition` under each effect that this failure has on it. `down` has the brokers that are down already.
     fn add(&mut self, topic: &Topic, partition: &Partition, down: &BTreeSet<u32>) {
+        // Run the election of the simulator's controller on the imported state.
         let mut before = partition.state();
         // Only the election matters here, so a reassignment in progress must not complete.
         before.adding = [].into();
         let rules = ElectionRules {
-            // The minimum decides only who joins the ELR, and the failed broker cannot lead anyway.
+            // Assuming 1 for an unknown minimum is safe: it decides only whether the failed broker joins the ELR, and
+            // that broker cannot lead anyway.
             min_isr: effective_min_isr(topic.min_isr.unwrap_or(1) as usize, partition.replicas.len()),
             elr: true,
             unclean: topic.is_unclean,
@@ -69,6 +71,7 @@ impl BrokerFailure {
             return;
         };
         let is_running = |replica: BrokerId| replica != failed && !down.contains(&partition.broker(replica));
+        // `None` if the partition does not change.
         let Some(next) = PartitionChange::new(&before, rules).without(failed).build(is_running) else {
             return;
         };

@@ -49,6 +49,7 @@ impl Report {
         report
     }
 
+    /// Adds a topic to the summary, and each of its partitions to the lists of the problems that it has.
     fn add(&mut self, topic: &Topic) {
         self.topics.push(TopicSummary {
             name: topic.name.clone(),

@@ -36,7 +36,9 @@ impl Cluster {
             moments_us: vec![ready_us],
         };
 
-        for (described, played) in simulation.partitions.iter().zip(&trial.play()?[0].partitions) {
+        // The trial has one reading, for its only moment.
+        let readings = trial.play()?;
+        for (described, played) in simulation.partitions.iter().zip(&readings[0].partitions) {
             if !is_reproduced(described, played) {
                 return Err(format!(
                     "The simulator cannot reach the state of P{} of {name}.",
@@ -70,6 +72,7 @@ impl<'c> Simulation<'c> {
 
         let mut partitions = Vec::new();
         let mut brokers = BTreeSet::new();
+        // A run has a limit of actions, and some are reserved for the user.
         let mut actions = SPARE_ACTIONS;
         for partition in candidates {
             let new_brokers = partition.replicas.iter().filter(|id| !brokers.contains(*id)).count();
@@ -93,6 +96,7 @@ impl<'c> Simulation<'c> {
         }
         sort_by_key(&mut partitions, |partition| partition.index);
 
+        // If the whole cluster fits, include the brokers without a replica of these partitions, too.
         let all_brokers = cluster.brokers();
         if all_brokers.len() <= max_brokers {
             brokers = all_brokers;
@@ -122,7 +126,8 @@ impl<'c> Simulation<'c> {
         script.view_id = Some(ViewId::Brokers);
 
         // A replica that leaves a small ISR joins the ELR, and setting `min.insync.replicas` clears the ELR (KIP-966).
-        // So the replicas outside the described ELR leave first (`false`), and those in it last (`true`).
+        // So the replicas outside the described ELR leave first (`false`). Then the minimum is set again, to the same
+        // value, and last the replicas in the described ELR leave (`true`).
         self.fall_behind(&mut script, FALL_BEHIND_MS, false);
         let is_degraded = |partition: &&Partition| partition.leader.is_none() || out_of_sync(partition).count() > 0;
         if placed.min_isr > 1 && self.partitions.iter().any(is_degraded) {
@@ -151,6 +156,7 @@ impl<'c> Simulation<'c> {
         }
     }
 
+    /// Returns the text that the run opens with. It says where the run differs from the real topic.
     fn task(&self) -> Task {
         let mut text = "This is your topic, with its real placement. The records, the clients and the controller are \
                         made up. Crash a broker, press Play, and see what stops."

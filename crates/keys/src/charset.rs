@@ -87,6 +87,7 @@ impl Decoder {
             text.extend_from_slice(bytes);
             return;
         }
+        // A UTF-16 code unit has two bytes. The first waits in `half`, because the second may be in the next chunk.
         for byte in bytes {
             let Some(half) = self.half.take() else {
                 self.half = Some(*byte);
@@ -110,9 +111,11 @@ impl Decoder {
     /// Appends one UTF-16 code unit. A high surrogate (from 0xd800) waits for its low surrogate (from 0xdc00).
     fn unit(&mut self, unit: u16, text: &mut Vec<u8>) {
         let code = match (self.first.take(), unit) {
-            (Some(first), 0xdc00..0xe000) => 0x1_0000 + ((u32::from(first) & 0x3ff) << 10 | u32::from(unit) & 0x3ff),
-            (before, _) => {
-                if before.is_some() {
+            // Each half of a surrogate pair holds ten bits of a code point from U+10000 on.
+            (Some(high), 0xdc00..0xe000) => 0x1_0000 + ((u32::from(high) & 0x3ff) << 10 | u32::from(unit) & 0x3ff),
+            (unpaired_high, _) => {
+                // A high surrogate without its low one is invalid.
+                if unpaired_high.is_some() {
                     text.push(NO_TEXT);
                 }
                 if (0xd800..0xdc00).contains(&unit) {

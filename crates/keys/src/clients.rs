@@ -65,6 +65,7 @@ pub fn client_placements(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
         sort_by_key(clients, |client| {
             let is_as_java = client.agreement_with_java() == Some(HashAgreement::Always);
             let partitioner = client.partitioner();
+            // Clients that ignore the key have no hash, so they are sorted by their rule for records without a key.
             let without_key = partition.is_none().then_some(partitioner.without_key);
             (!client.is_java(), !is_as_java, partitioner.by_key.hash(), without_key)
         });

@@ -248,6 +248,7 @@ impl Keys {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.
         let mut kept = BinaryHeap::with_capacity(max_keys.min(self.len()) + 1);
         for index in self.partitioned_ids() {
+            // The outer `Reverse` makes a min-heap. With the inner one, the earlier of two equal keys ranks higher.
             let entry = Reverse((self.weights[index as usize], Reverse(index)));
             if kept.len() < max_keys {
                 kept.push(entry);

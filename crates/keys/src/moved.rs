@@ -66,6 +66,7 @@ pub fn moved(keys: &Keys, from: u32, to: u32) -> Moved {
         moved.keys += 1;
         moved.tally.rows += rows;
         moved.tally.weight += weight;
+        // The key moves to a partition that existed before the change.
         moved.into_old += u64::from(partition < from);
     }
     let total = keys.total().weight;

@@ -3,6 +3,7 @@
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::key_hash::{HashAgreement, KeyHash};
+use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
 /// Clients that put each key on the same partition with their default settings.
@@ -57,6 +58,7 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
         if !agreement.holds_with(partitions) {
             answer.add_remedy_for(client);
         }
+        // `sometimes` groups the clients that agree with Java's client only for some numbers of partitions.
         if matches!(agreement, HashAgreement::PowersOfTwo | HashAgreement::UpToTwo) {
             let known = answer.sometimes.iter_mut().find(|(known, _)| *known == agreement);
             match known {
@@ -68,9 +70,9 @@ pub fn one_topic(partitions: u32) -> ClientCompatibility {
 
     // The group of Java's client stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.compatible_groups.get_mut(1..).unwrap_or_default();
-    sort_by_key(others, |group| usize::MAX - group.clients.len());
+    sort_by_key(others, |group| Reverse(group.clients.len()));
     sort_by_key(&mut answer.remedies, |remedy| {
-        (remedy.setting.is_none(), usize::MAX - remedy.clients.len())
+        (remedy.setting.is_none(), Reverse(remedy.clients.len()))
     });
     answer
 }

@@ -458,7 +458,7 @@ fn headers(rest: &[u8], next: &[u8]) -> Option<usize> {
         let value = end + memchr(b':', &rest[end..])? + 1;
         end = value + find(&rest[value..], next)?;
         let is_last = match next {
-            // A comma in a value is followed by the name of another header.
+            // After a comma comes the name of another header, so this colon is that header's own.
             b":" => !rest[value..end].contains(&b','),
             b"," => !begins_with_header(&rest[end + 1..]),
             _ => true,
@@ -466,6 +466,7 @@ fn headers(rest: &[u8], next: &[u8]) -> Option<usize> {
         if is_last {
             return Some(end);
         }
+        // Step over a comma. A colon stays, because the next round looks for it.
         end += usize::from(next == b",");
     }
 }

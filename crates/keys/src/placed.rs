@@ -132,6 +132,7 @@ pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -
         with_more_partitions(&seen, (inferred_count, inferred_by))
     };
 
+    // `candidates[0]` is the likeliest count: the user's, or else the smallest that the file allows.
     let (partitions, by) = match best {
         _ if seen.is_empty() => (candidates[0], PlacedBy::NoKeys),
         // With one partition every partitioner matches, which says nothing about the producer. If the real count is
@@ -169,7 +170,7 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)], attempts: usize) -> bool {
                     .all(|(key, seen)| client.partition(key, partition_count) == Some(*seen))
             };
             // A rare client needs more evidence than a common one, so it counts as more attempts. `clients` has the
-            // common ones first.
+            // common ones first. Each partition count that was `tried` is a further attempt, too.
             let rank = clients.iter().position(matches_all).map(|index| index + 1);
             rank.is_some_and(|rank| is_significant(partition_count, pairs.len(), tried * rank * rank * attempts))
         })
@@ -255,6 +256,7 @@ fn with_more_partitions(seen: &[Seen<'_>], (mut partitions, mut by): (u32, Place
             && let Some(client) = clients.iter().find(matches_all)
         {
             partitions = more;
+            // All keys match, so there are 0 mismatches.
             by = PlacedBy::Client(*client, 0);
         }
     }

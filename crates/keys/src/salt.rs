@@ -42,6 +42,7 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     // All weights are multiplied by `shards`, so that the part of a shard is a whole number.
     let mut before: Vec<Weight> = vec![0; partitions as usize];
     let mut after = before.clone();
+    // The largest weight of an unsalted key, or of one shard of a salted key.
     let mut heaviest = 0;
     let mut salted_key = Vec::new();
     let hash = keys.partitioner().key_hash();

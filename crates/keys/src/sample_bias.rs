@@ -102,8 +102,8 @@ fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<Sampl
         return Some(SampleBias::EqualCounts(max_rows));
     }
 
-    // A dump that has read one partition after another rarely switches between them. If it has a round number of
-    // records too, a limit has probably stopped it.
+    // A dump that has read one partition after another switches between them at most once in `MIN_ROWS` rows. If it has
+    // a round number of records too, a limit has probably stopped it.
     let is_in_blocks = import.key_partitions.switches() * MIN_ROWS <= import.rows;
     (is_in_blocks && import.rows.is_multiple_of(100)).then_some(SampleBias::StoppedAtLimit(import.rows))
 }
@@ -115,6 +115,8 @@ fn in_hashes(keys: &Keys) -> Option<SampleBias> {
     let mut lowest_chance = 1e-6;
     let mut found = None;
 
+    // Try the default hashes of Java's client and of librdkafka with each partition count. Keep the result that chance
+    // explains least.
     for client in [ClientHash::Java, ClientHash::ConsistentRandom] {
         let rule = client.key_hash();
         let hashes: Vec<u32> = keys

@@ -37,7 +37,8 @@ pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -
         start.push('~');
     }
 
-    // Two more groups follow. The first is counted through, and the second is computed to reach the final state.
+    // Two more groups follow. Murmur2 can be reversed, so for any first group there is a second that leads to the key's
+    // hash. `final_state` is the state of the hash before its final mixing.
     let final_state = before_end(murmur2(key).cast_unsigned());
     // Murmur2 starts from the seed and the length of the whole name, which has eight more bytes.
     let state_after_start = mix_all(SEED ^ (start.len() as u32 + 8), start.as_bytes());
@@ -47,7 +48,7 @@ pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -
         let is_plain = last.iter().all(u8::is_ascii_alphanumeric);
         is_plain.then(|| [start.as_bytes(), &group, &last].concat())
     };
-    // About one number in 300 gives a name of only letters and digits.
+    // Try one first group after another. For about one in 300, the second has only letters and digits.
     let mut names = (0..)
         .filter_map(name_for)
         .filter_map(|name| String::from_utf8(name).ok());

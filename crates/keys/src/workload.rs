@@ -65,13 +65,14 @@ pub fn workload(import: &Import, max_keys: usize) -> Workload {
         ..LeftOut::default()
     };
     left_out.weightless = keys.ids().filter(|key| keys.tally(*key).weight == 0).count() as u64;
-    // Keys with a weight of 0 are at the end.
+    // Keys with a weight of 0 sort last, so they take no other key's place before they are dropped.
     let mut chosen = keys.top(max_keys.min(MAX_KEYS));
     chosen.retain(|key| keys.tally(*key).weight > 0);
     left_out.lighter = keys.len() as u64 - left_out.weightless - chosen.len() as u64;
 
     let covered = covered(keys, &chosen);
     let weights: Vec<Weight> = chosen.iter().map(|key| keys.tally(*key).weight).collect();
+    // A scenario needs small whole weights. `exact` says whether they keep the proportions of the file.
     let (weights, exact) = scaled(&weights);
     let (names, stand_ins) = names(keys, &chosen);
     Workload {

@@ -59,13 +59,15 @@ impl ClusterSize {
     /// Returns a warning if a failover would overload a broker. Leadership moves in whole partitions, so one broker can
     /// get more than its share even with the best spread.
     fn uneven_failover_warning(&self) -> Option<String> {
+        // Only a cluster without replication has no spare broker, and it has no failover.
         if self.spare_brokers == 0 {
             return None;
         }
         let leaders_before = self.partitions / self.brokers;
         let leaders_after = self.partitions.div_ceil(self.brokers - 1);
         let leader_resources = [BrokerResource::Cpu, BrokerResource::Records, BrokerResource::Network];
-        // A broker that leads n of the partitions needs n ÷ partitions of what the whole load needs.
+        // A broker that leads n of the partitions needs n ÷ partitions of what the whole load needs, which must not
+        // exceed one broker. Rounding to 12 digits removes float errors.
         let is_overloaded =
             |resource| round_to_digits(self.brokers_for(resource) * leaders_after as f64, 12) > self.partitions as f64;
         if !leader_resources.into_iter().any(is_overloaded) {
@@ -79,7 +81,7 @@ impl ClusterSize {
         ))
     }
 
-    /// The verdict without its warnings.
+    /// Returns the verdict without its warnings: whether one broker carries the load, and whether one may fail.
     pub(crate) fn short_verdict(&self) -> String {
         let brokers = grouped(self.brokers);
         let is_one_enough = self.is_one_broker_enough();
@@ -110,7 +112,7 @@ impl ClusterSize {
         self.partitions_set_by().map_or("brokers", PartitionNeed::name)
     }
 
-    /// The main results.
+    /// Returns the main results, each with a name, a value and a line of detail.
     pub fn metrics(&self) -> [SizeMetric; 6] {
         let load = &self.load;
         let brokers_by = self.brokers_reason();
@@ -156,6 +158,7 @@ impl ClusterSize {
                     _ => four_digits_rounded((need * 100.0).round() / 100.0),
                 },
                 share: round_to_digits(need / brokers, 6).min(1.0),
+                // The bar of the replication factor shows no spare broker.
                 spare_share: resource.map_or(0.0, |_| self.spare_brokers as f64 / brokers),
                 is_decisive: resource == self.brokers_set_by(),
             }

@@ -67,6 +67,8 @@ impl ClusterSize {
             .collect()
     }
 
+    /// Returns the steps that calculate the throughput, the storage and its cost. Each has a name, a result, the
+    /// formula in words, and the formula with its numbers.
     fn load_formulas(&self) -> [SizingFormula; 8] {
         let inputs = &self.inputs;
         let load = &self.load;
@@ -142,6 +144,7 @@ impl ClusterSize {
         ]
     }
 
+    /// Returns the steps that calculate the local and the remote storage with tiered storage.
     fn tiered_formulas(&self) -> [SizingFormula; 2] {
         let inputs = &self.inputs;
         let load = &self.load;
@@ -171,6 +174,7 @@ impl ClusterSize {
         ]
     }
 
+    /// Returns the steps that round the needs up to whole numbers of brokers, partitions and consumers.
     fn count_formulas(&self) -> [SizingFormula; 4] {
         let brokers = grouped(self.brokers);
         let partitions = grouped(self.partitions);

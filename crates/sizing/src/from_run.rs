@@ -24,6 +24,7 @@ impl SizingInputs {
         let rate = &topic.workload.rate;
         let is_burst = (rate.bursts.iter())
             .any(|burst| (burst.from_us..burst.until_us).contains(&run.now()) && burst.per_second == focus.rate());
+        // `peak` is the ratio of the peak to the average, so it needs a usual rate between 0 and that of the burst.
         if is_burst && (1..focus.rate()).contains(&rate.per_second) {
             inputs.rate = rate.per_second.into();
             inputs.peak = round_to_digits(f64::from(focus.rate()) / inputs.rate, 3);

@@ -102,9 +102,11 @@ impl PlayableRun {
         script.link(None, OPENS_AT_US, &self.task())
     }
 
+    /// Returns the settings of the scaled-down run, each with its value as text.
     fn settings(&self) -> [(&'static Setting, String); 12] {
         let inputs = &self.size.inputs;
-        // A poll lasts about a second at most. So slow consumers stay far from `max.poll.interval.ms`.
+        // Processing one poll takes about a second at most, so slow consumers stay far from `max.poll.interval.ms`. 500
+        // is Kafka's default for `max.poll.records`.
         let poll_records = (1000.0 / inputs.processing_ms).clamp(1.0, 500.0).floor();
         [
             (Setting::BROKERS, self.brokers().to_string()),
@@ -112,6 +114,7 @@ impl PlayableRun {
             (Setting::CONSUMERS, self.size.consumers.to_string()),
             (Setting::RATE, inputs.rate.to_string()),
             (Setting::REPLICATION_FACTOR, inputs.copies.to_string()),
+            // The usual 2, but lower if writes would otherwise stop when one replica fails.
             (
                 Setting::MIN_INSYNC_REPLICAS,
                 (inputs.copies - 1.0).clamp(1.0, 2.0).to_string(),
@@ -120,6 +123,7 @@ impl PlayableRun {
                 Setting::VALUE_BYTES,
                 whole(inputs.record_bytes / inputs.compression).to_string(),
             ),
+            // Rounded to whole microseconds.
             (
                 Setting::PROCESSING_MS,
                 ((inputs.processing_ms * 1000.0).round() / 1000.0).to_string(),

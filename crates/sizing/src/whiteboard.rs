@@ -122,13 +122,15 @@ impl ClusterSize {
         ]
     }
 
-    /// Names the exact number of brokers and the reason for the difference, if there is one.
+    /// Returns a sentence on why this rough calculation has another number of brokers than the `exact` one. It is empty
+    /// if they agree.
     fn difference_from(&self, exact: &Self) -> String {
         if self.brokers == exact.brokers {
             return String::new();
         }
         let is_higher = self.brokers > exact.brokers;
         let why = match self.bottleneck {
+            // The rough day has 100 000 seconds, which overestimates only the stored bytes.
             BrokerResource::DiskSpace if is_higher => "I took a longer day, and rounded",
             _ => "I rounded",
         };
@@ -139,7 +141,8 @@ impl ClusterSize {
         )
     }
 
-    /// Returns the steps for brokers, consumers and partitions, each as what to write and what to say.
+    /// Returns the steps for brokers, consumers and partitions, each as what to write and what to say. `self` is the
+    /// rough calculation, which is compared with the `exact` one.
     fn count_steps(&self, exact: &Self) -> [(String, String); 3] {
         let inputs = &self.inputs;
         let load = &self.load;
@@ -157,11 +160,11 @@ impl ClusterSize {
         } else {
             (PartitionNeed::Reads, "The reads need")
         };
+        let (_, bottleneck_numbers) = self.bottleneck.formula(inputs, load);
         [
             (
                 format!(
-                    "{} ≈ {} → {}",
-                    self.bottleneck.formula(inputs, load).1,
+                    "{bottleneck_numbers} ≈ {} → {}",
                     short(self.brokers_for(self.bottleneck)),
                     counted(self.brokers, "broker")
                 ),

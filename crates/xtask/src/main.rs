@@ -94,7 +94,8 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let rest: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match rest.as_slice() {
-        // A test program must stay in the folder of its package. All other tasks run in the project's root.
+        // Cargo starts each test program through `timed`, and it must stay in the folder of its package. All other
+        // tasks run in the project's root.
         ["timed", program, arguments @ ..] => test::timing::run_timed(program, arguments),
         task => run::enter_project().and_then(|()| run_task(task)),
     };

@@ -22,11 +22,12 @@ impl Modules {
         })))
     }
 
-    /// Finds the dependencies in these sources, each with its path inside the crate's source folder.
+    /// Finds the modules that each module uses, by the `crate::` paths in its code. Each source comes with its path
+    /// inside the crate's source folder.
     fn of<'s>(sources: impl Iterator<Item = (&'s str, &'s Source)> + Clone) -> Self {
         let module_of = |path: &str| module_name(path.trim_end_matches(".rs").split('/'));
-        // The crate root is not a module here, and nor is the `mod.rs` of a group: a folder whose modules count one by
-        // one.
+        // The crate root is not a module here. Nor is the `mod.rs` of a group: a folder such as `client`, whose modules
+        // count separately.
         let roots = ["lib", "main"];
         let mut uses: BTreeMap<String, BTreeSet<String>> = sources
             .clone()
@@ -38,7 +39,8 @@ impl Modules {
         for (path, source) in sources.filter(|(_, source)| !source.is_test()) {
             let module = module_of(path);
             let Some(used) = uses.get_mut(&module) else { continue };
-            // An item in the `mod.rs` of a group belongs to the group.
+            // A path such as `client::Item` names no module, but an item in the `mod.rs` of a group, so it counts as a
+            // use of the group. An item of the crate root is ignored.
             let known = |name: String| {
                 if names.contains(&name) {
                     Some(name)
@@ -94,6 +96,7 @@ fn named_after<'c>(code: &'c str, root: &'c str) -> impl Iterator<Item = String>
         let Some(list) = rest.strip_prefix('{') else {
             return vec![first_name(rest)];
         };
+        // Only the commas of the outermost list separate paths that begin with `root`.
         let mut depth = 0_u32;
         let mut names = vec![first_name(list)];
         for (at, character) in list.char_indices() {

@@ -30,6 +30,7 @@ fn no_setting_or_metric_is_named_by_a_string() {
             continue;
         }
         let code = source.code();
+        // A string literal is the text between two quotes.
         let strings = code.split('"').filter(|text| names.contains(text));
         let lookups = LOOKUPS.into_iter().filter(|call| code.contains(call));
         found.extend(strings.chain(lookups).map(|text| format!("{}: {text}", source.path)));

@@ -55,6 +55,7 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
     let placed = |client: Client| {
         let library = client.library;
         let partitioner = client.partitioner();
+        // A client that does not hash keys counts as `Never`: it agrees with Java's only if there is one partition.
         let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         let agrees_with_java = agreement.holds_with(partitions);
         ClientPartition {
@@ -73,6 +74,7 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
                 HashAgreement::UpToTwo => "up-to-2",
                 HashAgreement::Never => "only-1",
             },
+            // The setting that would make this client agree.
             to_agree_with_java: if agrees_with_java {
                 None
             } else {
@@ -80,6 +82,7 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
             },
             without_key: partitioner.without_key.about(),
             partition_without_key: partitioner.partition_without_key(partitions),
+            // The name is empty for a client without a partitioner.
             partitioner_class: (!partitioner.name.is_empty()).then_some(partitioner.name),
         }
     };
@@ -98,6 +101,7 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
             Some(partition) => writeln!(text, "\nP{partition}"),
             None => writeln!(text, "\nno partition of its own"),
         };
+        // A heading says how a client chooses the partition. Consecutive clients with the same one share it.
         let mut last_heading = String::new();
         for client in &group.clients {
             let heading = group.how(*client, partitions);
@@ -140,6 +144,7 @@ pub(super) fn advice(partitions: u32) -> String {
             ),
         };
     }
+    // These clients agree with Java's only for some partition counts.
     for (agreement, clients) in &sometimes {
         let _ = writeln!(
             text,
@@ -147,6 +152,7 @@ pub(super) fn advice(partitions: u32) -> String {
             partitura_keys::about_sometimes(*agreement, clients, partitions)
         );
     }
+    // The rest is about reading: which clients have an assignor in common, and so can be in one group.
     let _ = writeln!(text, "\n{}", consumer_groups::ABOUT_REFUSAL);
     for (assignor, members) in by_assignor() {
         let names: Vec<&str> = members.iter().map(|member| member.name).collect();

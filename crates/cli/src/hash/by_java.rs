@@ -36,7 +36,8 @@ pub(super) fn hashed<'a>(key: &Key<'a>, partitions: u32) -> Hashed<'a> {
     }
 }
 
-/// Describes the calculation in a line. A key that seems to have a schema gets a second line.
+/// Shows in one line how Java's client computes the partition of `key`. A key that seems to begin with a Schema
+/// Registry id gets a second line.
 pub(super) fn line(key: &Key, partitions: u32) -> io::Result<String> {
     let shown = key.shown()?;
     let Hashed {

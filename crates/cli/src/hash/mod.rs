@@ -82,6 +82,8 @@ impl<'a> Key<'a> {
 /// The maximum size of a key from standard input. This equals Kafka's default maximum request size.
 const MAX_BYTES: u64 = 1 << 20;
 
+/// Runs `partitura hash`: prints the partition of each key in the arguments, or of each line of standard input if the
+/// only argument is `-`.
 pub(crate) fn hash(args: &Args) -> Result<(), Failure> {
     let encoding = args.written_as;
     let from_input = args.keys == ["-"];

@@ -112,6 +112,7 @@ impl LayoutArgs {
     /// Returns the layout of a file that begins with the bytes `start`, and any ambiguity that the arguments leave
     /// open. An error message is meant to follow the file's name.
     pub(super) fn layout(&self, start: &[u8]) -> Result<Guess, String> {
+        // Detect the layout, except for what `--format` and `--header` state.
         let guess = match (&self.format, self.header) {
             (None, None) => detect(start),
             (Some(format), None) => detect_as(start, format.clone()),
@@ -119,6 +120,7 @@ impl LayoutArgs {
             (None, Some(header)) => detect_with_header(start, detect(start).layout.format, header),
         };
 
+        // Replace the guessed fields with those that the arguments name.
         let mut layout = guess.layout.clone();
         if let Some(name) = &self.key {
             layout.key = field(name, &guess)?;
@@ -157,8 +159,8 @@ impl LayoutArgs {
         let mut layout = guess.layout;
         self.apply_overrides(&mut layout);
 
-        // The arguments may have resolved the ambiguity. It stays if the alternative layout still differs from the
-        // chosen one when the arguments are applied to both.
+        // An ambiguity is a second layout that also fits the file. Keep it only if the two layouts still differ after
+        // the arguments are applied to both.
         let ambiguity = guess.ambiguity.filter(|ambiguity| {
             let mut other = ambiguity.layout.clone();
             self.apply_overrides(&mut other);
@@ -189,6 +191,7 @@ impl LayoutArgs {
             layout.key_form.without_quotes |= encoding != KeyEncoding::Text;
         }
         if let Some(null) = &self.null {
+            // `--null` gives the text that stands for a missing key. `--null none` means that no text does.
             layout.key_form.none = (null != "none").then(|| null.clone());
         }
         if let Some(keep) = self.quotes {
@@ -218,8 +221,9 @@ fn field(name: &str, guess: &Guess) -> Result<Field, String> {
     ))
 }
 
-/// Returns the arguments that change the layout `from` to the layout `to`.
+/// Returns the command-line arguments that change the layout `from` to the layout `to`.
 pub(super) fn arguments(from: &Layout, to: &Layout) -> String {
+    // With another format or key, the rest of the layout is detected again, so it needs no arguments.
     if from.format != to.format {
         return format!("--format {}", format_argument(&to.format));
     }

@@ -146,7 +146,9 @@ impl Args {
     }
 }
 
+/// Runs `partitura keys`: reads a dump of keys, and reports how they spread over the partitions.
 pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
+    // `reading` says how the file was interpreted, and `import` has its keys.
     let (reading, mut import) = read(args)?;
     // If the file has partitions, infer which partitioner has put the keys there.
     let placed = placed(
@@ -200,6 +202,7 @@ fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     let import = importer.finish();
 
     let reading = Reading::of(&guess, &import);
+    // Refuse a result that looks misread, and say which option would correct it.
     match check(&start, &guess.layout, args.choice.source(), &import) {
         Ok(()) => Ok((reading, import)),
         Err(refused) => Err(Failure::BadInput(format!(

@@ -58,6 +58,7 @@ impl FirstRecord {
 }
 
 impl Reading {
+    /// Describes how the file was read: its format, the role of each field, and the first records as examples.
     pub(super) fn of(guess: &Guess, import: &Import) -> Self {
         let layout = &guess.layout;
         let ambiguity = guess.ambiguity.as_ref();
@@ -80,6 +81,7 @@ impl Reading {
             timestamp_field: layout.timestamp.as_ref().map(name),
             partition_field: layout.partition.as_ref().map(name),
             unused_columns: unused_columns(guess),
+            // If a second layout also fits: the question to ask, what was assumed, and the arguments for that layout.
             ask: ambiguity.and_then(|ambiguity| ambiguity.question),
             assumed: ambiguity.map(|ambiguity| ambiguity.assumed.clone()),
             alternative: ambiguity.map(|ambiguity| arguments(layout, &ambiguity.layout)),
@@ -96,6 +98,7 @@ impl Reading {
         [self.layout(), records, self.doubt()].concat()
     }
 
+    /// Says in one line how the file was read: its format, and which field has which role.
     fn layout(&self) -> String {
         let header = if self.has_header { " with a header" } else { "" };
         // A pattern already shows the position of each field.
@@ -133,6 +136,8 @@ impl Reading {
     }
 }
 
+/// Returns the names of the columns that have no role, such as key or weight. Empty unless the format is delimited,
+/// like CSV.
 fn unused_columns(Guess { layout, fields, .. }: &Guess) -> Vec<String> {
     if !matches!(layout.format, Format::Delimited(_)) {
         return Vec::new();

@@ -24,6 +24,7 @@ fn option(problem: Problem, layout: &Layout, topics: &[String]) -> String {
     if problem.needs_topic() {
         return format!("Choose one with --topic: {}.", topics.join(", "));
     }
+    // The file may have been read correctly after all, which the user can confirm with an option.
     if problem.can_be_overruled() {
         return format!(
             "{DESCRIBE_FORMAT}\nIf the keys above are correct, add {}.",

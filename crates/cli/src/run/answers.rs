@@ -71,6 +71,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     let count_of = |delivery: DeliveryOutcome, about| {
         SummaryLine::count(delivery.label(), outcome.outcomes[delivery], "record", about)
     };
+    // What happened to the writes.
     let mut answers = vec![
         count_of(
             DeliveryOutcome::Lost,
@@ -80,7 +81,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
         count_of(DeliveryOutcome::Refused, about_refused(outcome)),
     ];
 
-    // A group without any records is shown only if there is no other group.
+    // What each group has read. A group without any records is shown only if there is no other group.
     let is_idle = |group: &&Group| {
         group.processed == 0 && group.never_read == 0 && group.waits.as_ref().is_none_or(|waits| waits.longest_us == 0)
     };
@@ -90,6 +91,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
     } else {
         busy
     };
+    // A line names its group only if there are several.
     let named = |what: &str, group: &Group| match groups.len() {
         1 => what.to_owned(),
         _ => format!("{what} by {}", group.group),
@@ -136,6 +138,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
         answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
 
+    // The remaining lines are about the topic or the whole run.
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
     answers.push(count_of(DeliveryOutcome::InDeadLetters, about_dead_letters(outcome)));
@@ -157,7 +160,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Summar
             String::new(),
         )
     });
-    answers.extend(gone(outcome));
+    answers.extend(ended_and_dropped(outcome));
     answers.extend(rare(outcome));
     answers
 }
@@ -181,7 +184,8 @@ fn about_dead_letters(outcome: &Outcome) -> String {
         (_, failed) => Some(format!("a redrive could not write {failed}")),
     };
 
-    // A group's balance counts each record once, by its state, so it can have fewer in the DLQ than were written there.
+    // A group's balance counts each record once, by its final state. Any further dead letters are therefore duplicates,
+    // or records that were processed anyway.
     let balances = outcome.groups.iter().filter_map(|group| group.balance);
     let surplus = outcome
         .outcomes
@@ -211,7 +215,8 @@ fn retry_problems(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     ))
 }
 
-/// Returns the lines for records that came after a later one of the same key, and of the same subject only.
+/// Returns two lines at most: for records that came after a later one of the same key, and for those that are out of
+/// order only across the salted or compound keys of one subject. `of_group` is appended to their names.
 fn out_of_order(group: &Group, of_group: &str) -> impl Iterator<Item = SummaryLine> {
     let line = |name: &str, parts: &[Reordered]| {
         let records = parts.iter().map(|part| part.records).sum();
@@ -220,7 +225,7 @@ fn out_of_order(group: &Group, of_group: &str) -> impl Iterator<Item = SummaryLi
     };
     let across = group.reordered_across_keys.as_slice();
     let across_keys = line("out of order across keys", across).map(|line| SummaryLine {
-        // A salt gives up an order that the application had. A compound key says which order it needs.
+        // A compound key gives up this order on purpose, so that is not highlighted. With a salt, it is a side effect.
         is_dimmed: across.iter().all(|part| part.cause == COMPOUND_KEY),
         about: format!("{}; each came in order for its own key", line.about),
         ..line
@@ -320,7 +325,7 @@ fn regions(regions: &Regions) -> impl Iterator<Item = SummaryLine> {
 
 /// Returns lines for processes that a fatal error has stopped, and for records that were dropped or deleted. Results
 /// with a count of 0 get no line.
-fn gone(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
+fn ended_and_dropped(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let errors = &outcome.fatal_errors;
     let times = errors.iter().map(|ended| ended.times).sum();
     let ended = SummaryLine::if_any("ended by an error", times, "time", "").map(|answer| SummaryLine {
@@ -408,6 +413,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
             ..answer
         });
 
+    // Each of these records blocks one partition.
     let blocked_records = &outcome.blocked_by_copy;
     let about = "a retry record or dead letter cannot be written, so its offset is not committed";
     let blocked =
@@ -443,6 +449,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = SummaryLine> {
     let waited = SummaryLine::time("send() blocked", (outcome.send_blocked_us, LONG_WAIT_US), about);
     [
         without_effect,
+        // A wait shorter than `LONG_WAIT_US` is dimmed, and gets no line here.
         (!waited.is_dimmed).then_some(waited),
         blocked,
         SummaryLine::if_any(
@@ -493,6 +500,7 @@ fn unwritable(outcome: &Outcome) -> SummaryLine {
         }
     });
     let lasted_us = outcome.longest_unwritable.map_or(0, |longest| longest.lasted_us);
+    // The line is highlighted from `LONG_OUTAGE_US` on.
     SummaryLine::time(
         "could not be written",
         (lasted_us, LONG_OUTAGE_US),

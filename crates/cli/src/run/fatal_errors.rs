@@ -36,10 +36,12 @@ impl EndedProcess {
         all
     }
 
+    /// Describes the process that `errors` have stopped in `world`. `region` is `None` unless the run has two regions.
     fn new(errors: &FatalErrors, world: &World, region: Option<&'static str>) -> Self {
         let names = world.names();
         Self {
             process: match errors.node {
+                // A broker is named by its configured id, which can differ from its number in the engine.
                 NodeId::Broker(number) => format!("b{}", world.setup().broker_ids.of(BrokerId(number))),
                 node => node.to_string(),
             },

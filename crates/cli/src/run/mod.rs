@@ -73,6 +73,8 @@ fn parse_until(text: &str) -> Result<Micros, String> {
     }
 }
 
+/// Runs `partitura run`: plays a scenario file or a link, and prints its summary. A journal that `partitura serve` has
+/// recorded is replayed instead.
 pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if crate::serve::is_journal(&args.file) {
         let has_changes = args.seed.is_some() || !args.set.is_empty() || !args.actions.is_empty();
@@ -89,6 +91,7 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if let Some(right) = runs.get_mut(1) {
         summary.right = Some(Box::new(play(right, link.as_ref(), args, None)?));
     }
+    // A link can carry a task for its reader, which is printed above the results.
     if let Some(task) = link.and_then(|link| link.origin?.task.clone()) {
         summary.title = Some(task.title);
         summary.task = Some(task.text);
@@ -118,6 +121,8 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
         .map(|(_, command)| check_nodes(command, &scenario.setup));
     all(possible.map(|checked| checked.map_err(|problem| problem.message)))?;
 
+    // Play until `--until`, else until the moment that the link shows, else until the scenario and all actions are
+    // over.
     let end = scenario.until_us.max(run.actions.last().map_or(0, |(at, _)| *at));
     let until = args.until.or(link.and_then(|link| link.at_us)).unwrap_or(end);
     let mut playing = Playing::new(run);
@@ -144,12 +149,14 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
     let parse = |change: &String| {
         let (name, value) = change.split_once('=').ok_or("expected NAME=VALUE")?;
         let setting = ScopedSetting::named(name.trim())?;
+        // This only checks the value.
         setting.setting.canonical(value)?;
         Ok((setting, value.to_owned()))
     };
     let read = |change| parse(change).map_err(|message: String| format!("--set {change}: {message}"));
     let settings = all(changes.iter().map(read))?;
     apply_all(&settings, &mut scenario.setup).map_err(|error| Failure::BadInput(error.to_string()))?;
+    // Refuse a setting that has no effect, because another one switches it off.
     all(settings
         .iter()
         .map(|(setting, _)| Ok(setting.check_effect(&scenario.setup)?)))?;
@@ -222,18 +229,18 @@ fn play_into(playing: &mut Playing, until: Micros, path: &Path) -> Result<(), Fa
     let cannot = |error: io::Error| Failure::writing(&name, error);
     let file = File::create(path).map_err(|error| Failure::BadInput(format!("cannot write to {name}: {error}")))?;
     let mut out = BufWriter::new(file);
-    let mut written = 0;
+    let mut last_written_id = 0;
     loop {
         let done = playing.run_some(until, AT_A_TIME);
         let world = &playing.world;
-        for event in world.trace().since(written) {
+        for event in world.trace().since(last_written_id) {
             assert_eq!(
                 event.id,
-                written + 1,
+                last_written_id + 1,
                 "invariant trace-is-complete: events were forgotten before they were written"
             );
             writeln!(out, "{}", event_json(event, &world.names())).map_err(cannot)?;
-            written = event.id;
+            last_written_id = event.id;
         }
         if done {
             return out.flush().map_err(cannot);

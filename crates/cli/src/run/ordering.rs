@@ -22,11 +22,12 @@ pub(super) struct Reordered {
 }
 
 impl Reordered {
-    /// Splits a group's count of records that came after a later one of the same key by cause.
+    /// Splits a group's count of late records by cause. A record is late if it was processed after a later one of the
+    /// same key.
     pub(super) fn all_in(group: Focus) -> Vec<Self> {
         let reads = group.reads();
-        // These are the late records that neither other keys, a retry topic nor a redrive explain. A subject that was
-        // written to several partitions counts as moved.
+        // Retry topics and redrives have counters of their own. The other late records are split in two: those of a
+        // subject that has moved between partitions, and those that were reordered within one.
         let late_in_topic: u64 = reads.subjects.iter().map(|subject| subject.late_in_topic).sum();
         let causes_of_moves = causes_of_moved_keys(group);
         let subjects = reads.subjects.iter().zip(&group.writes().subjects);
@@ -37,14 +38,16 @@ impl Reordered {
 
         let mut causes_in_partition = causes_within_a_partition(group);
         let effects = group.effects();
-        // There are more late records than duplicates, so those cannot be the only cause. A duplicate is either
-        // `repeated` or `ignored` by the sink.
-        if causes_in_partition == [DUPLICATES] && late_in_topic - late_after_move > effects.repeated + effects.ignored {
+        // Duplicates cannot be the only cause if there are more late records than duplicates. The sink has either
+        // `repeated` or `ignored` each duplicate.
+        let late_in_partition = late_in_topic - late_after_move;
+        if causes_in_partition == [DUPLICATES] && late_in_partition > effects.repeated + effects.ignored {
             causes_in_partition.push("a rewind to records that were left out");
             if group.topic().producers > 1 {
                 causes_in_partition.push(ORDER_OF_WRITES);
             }
         }
+        // A record of a moved subject can also be late for any cause within a partition.
         let causes_across_partitions = [causes_of_moves.clone(), causes_in_partition.clone()].concat();
         // No cause has been found, so name the likeliest: a removed member that has finished its poll, or else the
         // producers.
@@ -56,7 +59,7 @@ impl Reordered {
             });
         }
 
-        // Ordered retries only keep the order of one key in one partition.
+        // Ordered retries keep the order of a key within one partition. If they are on, a move must have played a part.
         let mut with_retry_topics = applications(group).filter(|it| it.tiers() > 0);
         let after_retry = if with_retry_topics.all(|it| it.keep_order) && !causes_of_moves.is_empty() {
             format!("a retry topic and {}", causes_of_moves.join(" or "))
@@ -68,7 +71,7 @@ impl Reordered {
             (reads.late_after_retry, after_retry),
             (reads.late_after_redrive, "a redrive".to_owned()),
             (late_after_move, causes_across_partitions.join(" or ")),
-            (late_in_topic - late_after_move, causes_in_partition.join(" or ")),
+            (late_in_partition, causes_in_partition.join(" or ")),
         ];
         counts
             .into_iter()
@@ -132,10 +135,12 @@ fn causes_of_moved_keys(group: Focus) -> Vec<&'static str> {
         causes.push("added partitions");
     }
 
-    // With several keys, a subject is in several partitions anyway. Only another partitioner can then move a key.
+    // Otherwise use a general cause. But a salted or compound key spreads its subject on purpose, and each of its keys
+    // stays in one partition as long as the producers have the default partitioner.
     let mut producers = group.producer_during(0..=group.reads().last_late_us);
     let is_default = |it: &ProducerConfig| it.partitioners == [Default::default()] && !it.partitioner_ignore_keys;
-    if causes.is_empty() && (!producers.all(is_default) || !key_rules(group).any(KeyRule::spreads)) {
+    let is_spread_on_purpose = producers.all(is_default) && key_rules(group).any(KeyRule::spreads);
+    if causes.is_empty() && !is_spread_on_purpose {
         causes.push("a key in several partitions");
     }
     causes
@@ -165,6 +170,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
     let workers_reorder = |application: &ApplicationConfig| {
         let keeps_order = match application.worker_order {
             WorkerOrder::Partition => true,
+            // Ordering by key does not cover records without a key.
             WorkerOrder::Key => key_rules(group).all(|rule| *rule != KeyRule::None),
             WorkerOrder::None => false,
         };
@@ -177,6 +183,7 @@ fn causes_within_a_partition(group: Focus) -> Vec<&'static str> {
         ("another group's redrive", group.groups().any(has_redriven)),
         ("parallel workers", applications(group).any(workers_reorder)),
         (OLD_OWNER, has_overlapping_owners(group)),
+        // The sink has either `repeated` or `ignored` each duplicate.
         (DUPLICATES, effects.repeated + effects.ignored > 0),
         (
             "producer retries without idempotence",

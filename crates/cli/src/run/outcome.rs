@@ -247,6 +247,8 @@ pub(super) struct GroupPartition {
 }
 
 impl Outcome {
+    /// Collects what became of the records of the topic in `focus`, summed over its groups: losses, duplicates,
+    /// refusals, waits and errors.
     pub(crate) fn of(focus: Focus) -> Self {
         // Writes are counted at the topic that the records were first written to, which differs for a mirrored topic.
         let origin = focus.origin();
@@ -271,6 +273,7 @@ impl Outcome {
         let groups: Vec<Group> = focus.group_reads().iter().filter_map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
 
+        // Find the longest time during which a partition could not be written.
         let partitions = origin.view().partitions.into_iter();
         let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
         // If two outages are equally long, the first one is kept.
@@ -286,6 +289,7 @@ impl Outcome {
         // Only the first topic needs no prefix. It also gets the figures that belong to the whole run.
         let is_first_topic = focus.address(Scope::Topic).is_none();
         let failed_commands = || {
+            // These are the commands that were refused or had no effect.
             focus
                 .not_done()
                 .iter()
@@ -305,6 +309,7 @@ impl Outcome {
                 .map(Focus::stream)
         };
         let has_service = focus.setup().systems.service_topic == focus.topic().name;
+        // The ledger lacks the records that a group has lost on their way to a retry topic or the DLQ.
         let lost_in_retry = focus.lost_only_after_failure();
         let outcomes = origin.ledger().outcomes;
         Self {
@@ -388,6 +393,7 @@ impl Outcome {
 /// Returns the topic under which the report lists a command: the topic that it names, else its group's topic, else the
 /// first topic.
 fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
+    // `name` is the topic or group that the command is addressed to. The command's scope says which of the two.
     let (name, action) = command.split();
     let named = |scope| {
         if action.fact().scope() == scope {
@@ -408,6 +414,8 @@ fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
     &world.focus(&selection).topic().name
 }
 
+/// Counts the refused records by reason: first those that failed with an error code, and then those that the producer
+/// never sent, under the name of the setting that stopped them.
 fn refused_because(focus: Focus) -> Vec<Refused> {
     let counters = focus.writes();
     let answered = counters.failed_by_error.iter().map(|(error, records)| Refused {

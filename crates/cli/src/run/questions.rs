@@ -27,7 +27,10 @@ pub(super) fn of(run: &Run) -> Vec<Question> {
         // The next step may begin before this clip ends.
         let mut clip = playing.clone();
         clip.run_until(step.until_us());
-        let (answer, choice) = match (ask.solution(&ask.counts(&playing.world), &clip.world), &ask.answers) {
+        let counts_before_clip = ask.counts(&playing.world);
+        let solution = ask.solution(&counts_before_clip, &clip.world);
+        // Choices are numbered from 1. If the user has changed the run, none may be right.
+        let (answer, choice) = match (solution, &ask.answers) {
             (Solution::Choice(right), Answers::Choices(choices)) => {
                 (Some(choices[right].answer.to_string()), Some(right + 1))
             }

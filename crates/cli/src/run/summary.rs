@@ -101,6 +101,7 @@ impl Summary {
             scenario: scenario.id.clone(),
             seed: scenario.setup.seed,
             until_us: world.now(),
+            // Remarks on the settings, on slow redeployments, and on retry topics or DLQs with too few partitions.
             notes: [
                 notes_with_actions(&scenario.setup, run.actions.iter().cloned()),
                 world.slow_redeployments(),
@@ -120,6 +121,7 @@ impl Summary {
 }
 
 impl Topic {
+    /// Summarises the topic in `focus`: its totals, a row for each partition, and what became of its records.
     pub(crate) fn of(focus: Focus) -> Self {
         // For a topic that MirrorMaker has copied, the counts are those of its source in the other region.
         let origin = focus.origin();
@@ -144,8 +146,9 @@ impl Topic {
             }
         });
         let mut partitions: Vec<Partition> = partitions.collect();
-        if origin.writes().relayed > 0 {
-            // The metric `share` counts only the records of producers, not those that applications write.
+        let is_written_by_applications = origin.writes().relayed > 0;
+        if is_written_by_applications {
+            // The metric `share` counts only the records of producers, so compute it again, rounded to the nearest.
             let all: u64 = partitions.iter().map(|partition| partition.records).sum();
             for partition in &mut partitions {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
@@ -153,7 +156,8 @@ impl Topic {
         }
 
         let observables: BTreeMap<&str, u64> = Metric::of_run(focus).into_iter().collect();
-        // Counting the stored records reads all logs, so it is done only once if it can be.
+        // Counting the stored records reads all logs, so reuse the count in `observables`. For a mirrored topic, that
+        // count is of the wrong region.
         let is_own_origin = std::ptr::eq(origin.world(), focus.world());
         let stored = if is_own_origin {
             observables.get(Metric::STORED.name)

@@ -33,6 +33,7 @@ pub(super) fn of(summary: &Summary) -> String {
             printable(&asked.question)
         );
     }
+    // A link that compares two runs has a second summary.
     if let Some(right) = &summary.right {
         text += &format!("\n==== the run on the right ====\n\n{}", of(right));
     }
@@ -78,6 +79,7 @@ fn metrics(summary: &Summary) -> String {
             balances(topic)
         )
     };
+    // With one topic, the run's totals join that topic's. With several, they come first, and each topic gets a heading.
     if summary.more_topics.is_empty() {
         return text + &section(&summary.first, &run_totals);
     }
@@ -88,6 +90,8 @@ fn metrics(summary: &Summary) -> String {
     text
 }
 
+/// Formats the totals of a topic, one per line. Those about reading are left out if its first group has never had a
+/// consumer and other groups exist.
 fn sums(summary: &Topic) -> String {
     let slowest = summary.outcome.slowest_acknowledgement.as_ref();
     let mut sums = vec![
@@ -109,7 +113,9 @@ fn sums(summary: &Topic) -> String {
     let written = summary.written_by_applications;
     // `stored` counts the log of a crashed leader until it is replaced, but that leader reports no log end.
     let are_ends_known = summary.partitions.iter().all(|p| p.has_offsets || p.leader.is_none());
-    let is_shortened = are_ends_known && summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != summary.stored;
+    let offsets: u64 = summary.partitions.iter().map(|p| p.log_end).sum();
+    // Some offsets hold no record, as after retention or compaction.
+    let is_shortened = are_ends_known && offsets != summary.stored;
     // These explain why fewer or more records are consumed than acknowledged.
     if written > 0 {
         sums.push(("from applications", written.to_string()));
@@ -137,7 +143,7 @@ fn first_group_note(summary: &Topic) -> String {
 /// records are left out.
 fn balances(summary: &Topic) -> String {
     let mut text = String::new();
-    // No record waits for a group that has never had a consumer.
+    // Skip a group that has never had a consumer, which has no `waits`.
     for group in summary.outcome.groups.iter().filter(|group| group.waits.is_some()) {
         let Some(balance) = group.balance else { continue };
         let classes = [
@@ -165,6 +171,7 @@ fn aligned(sums: &[(&str, String)]) -> String {
         .collect()
 }
 
+/// Formats a table of the topic's partitions. A partition without a running leader has dashes for its offsets.
 fn partitions(summary: &Topic) -> String {
     let mut head = vec!["partition", "leader", "records", "share", "log end", "high watermark"];
     if !summary.is_first_group_unused {

@@ -31,6 +31,7 @@ pub(super) struct GrowingLag {
 }
 
 impl From<GroupWaits> for Waits {
+    /// Flattens the waits of a group for the report. The partition whose lag grows fastest comes first.
     fn from(mut waits: GroupWaits) -> Self {
         let growth = |drain: &Drain| f64::from(drain.in_per_s) - drain.out_per_s;
         waits.growing.sort_by(|a, b| growth(b).total_cmp(&growth(a)));
@@ -43,6 +44,7 @@ impl From<GroupWaits> for Waits {
                 _ => (drain.out_per_s as u64).into(),
             },
         };
+        // If the record with the longest wait is still waiting, these are its partition and where it waits.
         let (still_waits_in, place) = waits.still_waits.unzip();
         Self {
             longest_us: waits.longest_us,

@@ -86,6 +86,8 @@ pub(crate) struct Args {
 
 const MB: u64 = 1_000_000;
 
+/// Runs `partitura serve`: offers the simulated cluster to real Kafka clients, and then prints the verdict on their
+/// records. With a command in the arguments, also runs that command against the cluster.
 pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
     let scenario = read_scenario(args)?;
     let users = users(&args.user).map_err(|why| Failure::BadInput(format!("--user: {why}")))?;
@@ -132,6 +134,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         serde_json::to_writer_pretty(file, &served.verdict)
             .map_err(|error| Failure::writing("the file of the verdict", error.into()))?;
     }
+    // `served.status` is the exit status of the command, if there was one.
     if served.status.is_some() {
         // The command's output may end in the middle of a line.
         _ = writeln!(io::stdout());
@@ -153,6 +156,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
 
 /// Returns the scenario's text, and the names and values of the settings that differ from it.
 fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure> {
+    // A built-in scenario can be named with or without an extension. A file of that name takes precedence.
     let shipped = |path: &Path| {
         let mut all = scenario::SHIPPED.into_iter();
         all.find(|(name, _)| path.with_extension("") == Path::new(name) && !path.is_file())
@@ -173,6 +177,7 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
             text
         }
     };
+    // `--brokers N` is short for `--set brokers=N`.
     let brokers = args.brokers.map(|count| format!("{}={count}", Setting::BROKERS.name));
     let changes = Vec::from_iter(brokers.iter().chain(&args.set).map(String::as_str));
     let settings = scenario::settings(&text, &changes).map_err(|why| Failure::BadInput(format!("--set {why}")))?;

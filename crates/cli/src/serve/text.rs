@@ -10,16 +10,19 @@ use std::fmt::Display;
 /// The maximum number of lost or duplicated records that are listed individually.
 const NAMED: usize = 5;
 
+/// Formats the verdict of `partitura serve`, one figure per line: what became of the clients' records, which errors
+/// were injected, and which clients took part.
 pub(super) fn of(verdict: &ServeVerdict) -> String {
     let report = &verdict.report;
     let metrics = verdict.report.metrics;
     let mut lines = vec![line("acknowledged", metrics.acknowledged)];
-    let repeats = |how: DuplicateKind| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
+    // A duplicate comes from a producer's retry, or repeats an earlier record with the same or a new timestamp.
+    let duplicates = |how: DuplicateKind| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
     lines.push(line(DeliveryOutcome::Lost.label(), metrics.outcomes.lost));
     lines.extend(named(&report.lost_records, metrics.outcomes.lost));
-    lines.push(repeats(DuplicateKind::Retry));
+    lines.push(duplicates(DuplicateKind::Retry));
     lines.extend(named(&report.records_stored_twice, metrics.outcomes.stored_twice));
-    lines.extend([DuplicateKind::SameTimestamp, DuplicateKind::NewTimestamp].map(repeats));
+    lines.extend([DuplicateKind::SameTimestamp, DuplicateKind::NewTimestamp].map(duplicates));
     lines.push(line("never fetched", metrics.never_fetched));
     if metrics.sent_without_acks > 0 {
         let sent = metrics.sent_without_acks;

@@ -15,7 +15,8 @@ const CALM_US: Micros = 16_000_000;
 /// The time between two comparisons of the traces. The run with shortcuts continues from a keyframe each time.
 const STEP_US: Micros = 3_700_000;
 
-/// Plays a storm both ways, and reports a difference as a violation of `shortcuts-are-invisible`.
+/// Plays a storm with and without the engine's shortcuts, which are optimisations that must not change a run. Reports a
+/// difference as a violation of `shortcuts-are-invisible`.
 pub(super) fn play(storm: &Storm) -> StormOutcome {
     let setup = storm.setup();
     let mut fast = World::new(&setup);
@@ -30,19 +31,21 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
         let until_us = end_us.min(fast.now() + STEP_US);
         fast.run_until(until_us);
         plain.run_until(until_us);
-        // As on the page, which fills the caches of the metrics.
+        // Read a metric, as the page does. That fills caches, which must not change the final report.
         for group in fast.topics().flat_map(Focus::groups) {
             _ = group.lost_in_retry();
         }
-        // Continue from a keyframe, so that a keyframe that lacks some state shows as a difference, too.
+        // Replace the world with its own keyframe, so that a keyframe that lacks some state shows as a difference, too.
         let keyframe = fast.keyframe();
         fast.share_memory_with(&keyframe);
     }
 
+    // Find the first difference: in the traces, else in the logs, else in the reports.
     let difference = in_traces(&fast, &plain)
         .or_else(|| in_logs(&fast, &plain))
         .or_else(|| first_difference(&report(&fast), &report(&plain), &[]));
     let mut outcome = outcome(storm, &fast, "shortcuts-are-invisible", difference);
+    // Record which shortcuts this storm has exercised.
     for shortcut in Shortcut::ALL {
         outcome.coverage.entry(shortcut.name()).or_default().applied = fast.has_taken(shortcut).into();
     }

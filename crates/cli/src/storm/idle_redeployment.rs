@@ -17,7 +17,8 @@ const START_US: Micros = 8_000_000;
 /// The fields of the report that a redeployment does change.
 const MAY_CHANGE: [&str; 3] = ["rebalances", "unowned_us", "unowned_partition"];
 
-/// Plays a storm, and then continues it with and without the redeployments.
+/// Checks that redeploying idle clients changes nothing in the report. Plays a storm until it is calm, and then
+/// continues it with and without redeploying all clients. A storm that does not become idle passes unchecked.
 pub(super) fn play(storm: &Storm) -> StormOutcome {
     let mut world = World::new(&storm.setup());
     world.run_until(storm.calm_us + IDLE_AFTER_US);
@@ -54,12 +55,11 @@ fn has_committed_all(group: Focus) -> bool {
         let coordinator = world.group_named(id).map(|(_, group)| group);
         // Without a commit, only a consumer that is still at offset 0 has nothing to commit.
         owned.all(|owned| {
-            coordinator
-                .and_then(|group| group.committed(owned.partition))
-                .unwrap_or(0)
-                == owned.processed
+            let committed = coordinator.and_then(|group| group.committed(owned.partition));
+            committed.unwrap_or(0) == owned.processed
         })
     };
+    // `ids` has the group itself, and the groups that read its retries and dead letters.
     world.fatal_errors().is_empty()
         && group.balance().is_some_and(|balance| balance.waiting == 0)
         && group.group().ids().iter().all(has_committed)

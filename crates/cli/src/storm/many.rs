@@ -118,6 +118,8 @@ fn print_progress(sum: &Sum, count: u64) {
     }
 }
 
+/// Formats the result of all storms: the totals, the storms of each theme, how often each invariant applied, and the
+/// failed seeds.
 fn summary(sum: &Sum, took: Duration) -> String {
     let rows = [
         ("storms", sum.storms),

@@ -41,7 +41,7 @@ pub(super) fn play_one(seed: u64, args: &Args) -> Result<(), Failure> {
     let outcome = play(&storm);
 
     let mut text = describe(&storm, args.bug);
-    // A panic can take the counts with it.
+    // After a panic the counts may be missing, and are then not printed.
     if outcome.events > 0 {
         let mut coverage = CoverageSum::default();
         coverage.add(&outcome.coverage);

@@ -57,7 +57,8 @@ pub(super) struct Position {
     offset: Offset,
 }
 
-/// Returns all actions of a run, in the order of time.
+/// Returns all actions of the real run, in the order of time: the starts and stops of consumers in the dry run, which
+/// is a simulation of the same experiment, and the scenario's commands.
 pub(super) fn script(dry_run: &DryRun) -> Vec<TimedAction> {
     let setup = dry_run.world.setup();
     let mut script = dry_run.membership.clone();
@@ -71,7 +72,7 @@ pub(super) fn script(dry_run: &DryRun) -> Vec<TimedAction> {
         if let Action::AddPartitions { topic, total, replicas } = &mut action
             && let Some(count) = partition_counts.get_mut(topic.as_str())
         {
-            // The new partitions get the replicas that they had in the simulation.
+            // The new partitions, from `count` up to `total`, get the replicas that they had in the simulation.
             let all = dry_run.replicas[topic.as_str()].iter().take((*total).into());
             *replicas = all.skip((*count).into()).cloned().collect();
             *count = (*count).max(*total);
@@ -82,10 +83,13 @@ pub(super) fn script(dry_run: &DryRun) -> Vec<TimedAction> {
     script
 }
 
-/// Returns the commands that need an action: the [`INITIAL_SETTINGS`], and the script without what the dry run covers.
+/// Returns the commands that the driver must play, with their times. First comes one at time 0 for each of the
+/// [`INITIAL_SETTINGS`] that is not at its default. The scenario's script follows, except for changes to the workload
+/// and to the set of consumers, which the plan copies from a simulated dry run.
 pub(super) fn commands(setup: &Setup) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     for setting in INITIAL_SETTINGS {
+        // A setting of topics or groups has a value for each of them.
         for index in 0..setup.names(setting.scope()).len() {
             let value = setting.read_of(Some(index), setup);
             if value != setting.default() {
@@ -94,10 +98,10 @@ pub(super) fn commands(setup: &Setup) -> Vec<(Micros, Command)> {
             }
         }
     }
-    let scripted = setup
-        .commands
-        .iter()
-        .filter(|(_, command)| !is_covered_by_dry_run(command.split().1));
+    let scripted = setup.commands.iter().filter(|(_, command)| {
+        let (_addressee, inner) = command.split();
+        !is_covered_by_dry_run(inner)
+    });
     commands.extend(scripted.cloned());
     commands
 }
@@ -138,7 +142,8 @@ fn for_cluster(command: &Command) -> Option<Action> {
         },
         &Command::Stall { consumer, stalled } => Action::StallConsumer { consumer, stalled },
         &Command::ClientQuota(_, rate) => Action::SetQuota {
-            name: Setting::of_command(command)?.0.to_string(),
+            name: Setting::of_command(command).map(|(setting, _)| setting.to_string())?,
+            // A rate of 0 removes the quota.
             bytes_per_second: (rate > 0).then_some(rate),
         },
         Command::Admin {
@@ -153,6 +158,7 @@ fn for_cluster(command: &Command) -> Option<Action> {
     })
 }
 
+/// Translates a fault of a consumer, a broker or a controller. `None` if the driver has no such action.
 fn for_process(node: NodeId, fault: ProcessFault) -> Option<Action> {
     let is_controller = match (node, fault) {
         (NodeId::Consumer(consumer), ProcessFault::Crash) => return Some(Action::CrashConsumer { consumer }),
@@ -206,10 +212,11 @@ fn for_topic(command: &Command, topic: String, setup: &Setup) -> Option<Action> 
             group,
             to: ResetTo::All(to @ (OffsetSpec::Earliest | OffsetSpec::Latest)),
         } => Action::ResetOffsets {
+            // The driver resets all topics of a group, but the command is for one. So the group must read only one.
             group: setup
                 .find_group(group)
-                .filter(|group| setup.topics_of(*group).len() == 1)?
-                .0,
+                .filter(|group| setup.topics_of(*group).len() == 1)
+                .map(|group_index| group_index.0)?,
             to_earliest: *to == OffsetSpec::Earliest,
         },
         _ => return None,
@@ -226,6 +233,7 @@ fn for_group(command: &Command, group: usize, setup: &Setup) -> Option<Action> {
     })
 }
 
+/// Returns the action that sets a group's poison pills: the records that it fails to process, by subject or by offset.
 fn set_poison(group: usize, rules: &[Poison]) -> Action {
     let mut subjects = Vec::new();
     let mut positions = Vec::new();

@@ -78,9 +78,11 @@ pub(super) fn producers(setup: &Setup, files: &[DesignFile]) -> Vec<Producer> {
     producers
 }
 
+/// Returns the records that the simulated producers have generated, so that the real ones can send the same.
 pub(super) fn sends(world: &World) -> Vec<Send> {
     let text = |id| world.dictionary().key_text(id).to_string();
     let mut sends = Vec::new();
+    // The plan indexes producers from 0, and the world numbers them from 1.
     for (producer, number) in (1..=world.setup().producer_count()).enumerate() {
         sends.extend(world.captured_workload(number).iter().map(|generated| Send {
             at_us: generated.at_us,
@@ -100,6 +102,7 @@ pub(super) fn groups(setup: &Setup, files: &[DesignFile]) -> Vec<Group> {
     setup.group_indexes().map(|index| group(setup, index, files)).collect()
 }
 
+/// Describes the consuming application at `index` for the driver. `files` are the exported client configs.
 pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> Group {
     let group = &setup.groups[index];
     let application = &group.application;
@@ -112,16 +115,19 @@ pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> G
             .map(|topic| setup.topics[*topic].name.clone())
             .collect(),
     };
-    let side = |role| Stage {
+    let side_stage = |role| Stage {
         group_id: group.name_for(role),
         topics: vec![setup.topic_for(index, role)],
     };
-    let retries = (1..=application.tiers()).map(ConsumerRole::Retry).map(side);
+    let retries = (1..=application.tiers()).map(ConsumerRole::Retry).map(side_stage);
 
     Group {
         stages: [main].into_iter().chain(retries).collect(),
-        dead_letters: application.has_dead_letters().then(|| side(ConsumerRole::DeadLetter)),
+        dead_letters: application
+            .has_dead_letters()
+            .then(|| side_stage(ConsumerRole::DeadLetter)),
         consumer_properties: properties(files, "consumer", group.name()),
+        // The producer with which the application writes retries and dead letters.
         producer_properties: properties(files, "producer-in", group.name()),
         processing_us: application.processing_us,
         commit: if group.consumer.auto_commit {

@@ -25,6 +25,8 @@ pub(super) struct DryRun {
 }
 
 impl DryRun {
+    /// Simulates the experiment to its end, and records what the real run must copy: the first active controller, the
+    /// placement of replicas, and when consumers start and stop.
     pub(super) fn play(experiment: &Experiment) -> Self {
         let mut run = Self {
             // Run 0 has the scenario's own traffic.
@@ -42,7 +44,8 @@ impl DryRun {
             run.step();
         }
 
-        // The real cluster is up before its run begins. A simulated consumer first waits for the election.
+        // A simulated consumer cannot work before `ready_us`, when a controller has been elected and has created the
+        // topics. The real cluster is up from the start, so its consumers are held back until then.
         for change in &mut run.membership {
             change.at_us = change.at_us.max(run.ready_us);
         }
@@ -65,6 +68,7 @@ impl DryRun {
         for event in self.world.trace().since(seen) {
             match event.fact {
                 Fact::ConsumerStarted => changes.extend(self.start_of(event.node.number())),
+                // These commands can remove consumers. One that ran before the step and does not now was removed.
                 Fact::Commanded(
                     CommandFact::Consumers(_) | CommandFact::Group { .. } | CommandFact::RedeployConsumers(_),
                 ) => {

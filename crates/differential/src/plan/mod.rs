@@ -62,7 +62,7 @@ impl Plan {
     pub(crate) fn new(experiment: &Experiment) -> Result<Self, Unsupported> {
         support::check(experiment)?;
         let dry_run = DryRun::play(experiment);
-        // Actions can add groups to the setup.
+        // Take the setup from the end of the simulated run, because actions can add groups to it.
         let setup = dry_run.world.setup();
         let files = design_files(setup);
         Ok(Self {
@@ -83,10 +83,11 @@ impl Plan {
     }
 }
 
+/// Describes the real brokers and controllers. `active_controller` is the one that won the first simulated election.
 fn servers(setup: &Setup, active_controller: u8) -> Servers {
     let mean_latency_us = |setup: &Setup| setup.network.broker.latency_us + setup.network.broker.jitter_us / 2;
     let mut configs: Configs = server_configs(setup).into_iter().collect();
-    // The export lowers this to the number of brokers, but a scenario may be about that very mistake.
+    // `server_configs` lowers this to the number of brokers. Undo that, as a scenario may be about a value too high.
     let offsets_replicas = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
     configs.insert(offsets_replicas.to_string(), offsets_replicas.read(setup));
 
@@ -95,12 +96,15 @@ fn servers(setup: &Setup, active_controller: u8) -> Servers {
         controllers: setup.controllers,
         combined: setup.combined,
         active_controller,
-        // Loopback, the proxy and the broker's own work take about as long as the default link.
+        // A proxy adds the scenario's latency, less that of the default link. Loopback, the proxy and the broker's own
+        // work take about that long already.
         added_latency_us: mean_latency_us(setup).saturating_sub(mean_latency_us(&Setup::default())),
         configs,
     }
 }
 
+/// Returns the topics that the driver creates at the start, with the replicas that they had in the simulated run:
+/// `__consumer_offsets`, the scenario's topics, and the retry and dead-letter topics (`side_roles`).
 fn topics(setup: &Setup, dry_run: &DryRun) -> Vec<Topic> {
     // Kafka would create this topic itself, but on other brokers, which would move each group's coordinator.
     let compacted = vec![(Setting::CLEANUP_POLICY.name, "compact".to_owned())];
@@ -115,6 +119,7 @@ fn topics(setup: &Setup, dry_run: &DryRun) -> Vec<Topic> {
     }
 
     let created = wanted.into_iter().filter_map(|(name, configs)| {
+        // A topic that the simulation has never created is left out.
         let mut replicas = dry_run.replicas.get(&name)?.clone();
         if let Some(topic) = setup.find_topic(&name) {
             // An action adds the further partitions later.

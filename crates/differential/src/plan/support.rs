@@ -59,7 +59,7 @@ pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
     // A redeployment changes settings during the run, so there is a setup for each.
     let setups = setup.deployments().setups;
     let mut parts: Vec<String> = setups.iter().flat_map(|setup| unsupported_settings(setup)).collect();
-    // The driver creates all topics at the start.
+    // The driver creates all topics at the start, so the retry and dead-letter topics (`side_roles`) must not change.
     let side_roles = |setup: &Setup| Vec::from_iter(setup.groups.iter().map(GroupSetup::side_roles));
     if setups.iter().any(|later| side_roles(later) != side_roles(setup)) {
         parts.push("a redeployment with other retry topics or another DLQ".to_owned());
@@ -76,6 +76,7 @@ pub(super) fn check(experiment: &Experiment) -> Result<(), Unsupported> {
         parts.push(format!("more than {} s", MAX_DURATION_US / SECOND));
     }
 
+    // Remove duplicates, but keep the order.
     let mut seen = BTreeSet::new();
     parts.retain(|part| seen.insert(part.clone()));
     if parts.is_empty() {
@@ -94,6 +95,7 @@ fn unsupported_settings(setup: &Setup) -> Vec<String> {
         if let Some((_, values)) = RESTRICTED.iter().find(|(restricted, _)| *restricted == setting) {
             values.contains(&value)
         } else if setting == Setting::PARTITIONER_CLASS {
+            // The driver has Java's default and round-robin partitioners, and a class for librdkafka's default.
             value == "round-robin"
                 || value
                     .split(',')

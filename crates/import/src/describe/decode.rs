@@ -29,6 +29,7 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Cow<'static, str> {
 fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
+    // Copy plain ASCII as it is, up to the next carriage return, escape (0x1b) or non-ASCII character.
     while let Some(index) = rest.bytes().position(|byte| matches!(byte, b'\r' | 0x1b | 0x80..)) {
         plain.push_str(&rest[..index]);
         let mut chars = rest[index..].chars();

@@ -96,10 +96,14 @@ impl Entry {
 
     /// Reads the line of a topic. `None` if it is damaged.
     pub(super) fn topic(&self) -> Option<Topic> {
-        // A value can have commas, too. Its further pieces have no `=`.
+        // The column is `name=value,name=value`. A value can have commas, too, but its further pieces have no `=`.
         let configs = self.get(Label::Configs)?.split([',', ' ']);
         let configs = configs.filter_map(|piece| piece.split_once('='));
-        let value_of = |setting: &Setting| Some(configs.clone().rfind(|(name, _)| *name == setting.name)?.1);
+        // If a config is listed twice, the last value counts.
+        let value_of = |setting: &Setting| {
+            let (_, value) = configs.clone().rfind(|(name, _)| *name == setting.name)?;
+            Some(value)
+        };
         let min_isr = value_of(Setting::MIN_INSYNC_REPLICAS);
         let unclean = value_of(Setting::UNCLEAN_LEADER_ELECTION_ENABLE);
         Some(Topic {
@@ -127,7 +131,8 @@ impl Entry {
             adding: optional(Label::Adding)?,
         };
 
-        // An observer is out of the ISR by design, so it must not make the partition look under-replicated.
+        // An observer, in Confluent Platform, is out of the ISR by design. Drop it, so that the partition does not look
+        // under-replicated.
         let observers = optional(Label::Observers)?;
         let Partition { replicas, isr, .. } = &mut partition;
         replicas.retain(|id| isr.contains(id) || !observers.contains(id));

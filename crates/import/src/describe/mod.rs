@@ -95,13 +95,15 @@ impl Reader {
             draft.line = line;
         }
 
+        // This is the topic's own line, which must come once, before those of its partitions.
         if !entry.has(Label::Partition) {
             draft.topic = entry.topic().ok_or(Refusal::Damaged(line))?;
             return if is_new { Ok(()) } else { Err(Refusal::Repeated(line)) };
         }
 
         let partition = entry.partition().ok_or(Refusal::Damaged(line))?;
-        // A line with fewer columns than the one before may end in the middle of its ISR.
+        // If the line before had columns after its ISR and this one has none, it may be cut off in the middle of
+        // its ISR.
         let has_more_columns = entry.has(Label::Elr) || entry.has(Label::Offline);
         let is_cut = draft.has_more_columns && !has_more_columns;
         draft.has_more_columns = has_more_columns;
@@ -118,6 +120,7 @@ impl Reader {
         }
     }
 
+    /// Returns the cluster with all topics that were read. Fails for a topic without any partition line.
     fn finish(self) -> Result<Cluster, Refusal> {
         let mut topics = Vec::new();
         for draft in self.topics.into_values() {

@@ -42,6 +42,7 @@ fn is_fragment(line: &str) -> bool {
     line.starts_with(|first: char| first == ',' || first.is_ascii_digit()) || line.contains('=')
 }
 
+/// Whether a line is a log message, a known notice of Java or another tool, or part of a stack trace.
 fn is_warning(line: &str) -> bool {
     let is_level = |word: &str| {
         let word = word.trim_matches(['[', ']', ':']);

@@ -64,10 +64,11 @@ fn are_whole(layout: &Layout, import: &Import, placed_by: Option<&PlacedBy>) -> 
 
     // The rest of a cut key becomes a bad row, a line of its own, or an empty field.
     let has_empty_fields = has_empty_keys(layout, import);
+    // A line that is no record is harmless only if it can be the rest of a value, and no key is empty.
     let has_loose_lines = import.first_continuation.is_some() && (layout.value.is_none() || has_empty_fields);
     // A key that begins with the separator leaves an empty field. That cannot be if all keys begin with a zero byte.
     let may_begin_with_separator = has_empty_fields && keys().any(|key| !key.starts_with(&[0]));
-    // A terminal turns a line feed into two bytes.
+    // A terminal turns LF into CR LF, which changes the key.
     let is_translated = keys().any(|key| find(&key, b"\r\n").is_some());
     if import.bad.total() > 0 || is_translated || has_loose_lines || may_begin_with_separator {
         return false;

@@ -39,6 +39,7 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         }
         refuse_keys(import, problem, |key| is_odd(text(key)))
     };
+    // `NO_HEADERS` is the console consumer's text for a record without headers, so it is never a key.
     refuse_keys(import, Problem::Labels, |key| text(key).as_bytes() == NO_HEADERS)?;
     refuse_unless_rare(Problem::Labels, has_label)?;
     refuse_unless_rare(Problem::SeveralColumns, has_wide_separator)?;
@@ -52,7 +53,7 @@ pub(super) fn check(layout: &Layout, import: &Import) -> Result<(), Refusal> {
         // `ONE` is the weight of a record, so this is whether a key has at least two records on average.
         repeat: 2 * ONE * import.keys.len() as Weight <= import.keys.total().weight,
     };
-    // A column would be in almost every record.
+    // A second column would show in almost every key, so there is none if most keys have a single part.
     if compound.parts.len() * 2 < texts.len() {
         return Ok(());
     }
@@ -131,7 +132,8 @@ struct CompoundKeys<'a> {
 }
 
 impl CompoundKeys<'_> {
-    /// Whether a number stands beside an id, and follows from it like a partition, or changes like an offset.
+    /// Whether a numeric part of these keys behaves like a partition or an offset. The real key would then be the id
+    /// beside it, which is the other part with the most distinct values.
     fn have_metadata(&self) -> bool {
         let Some(first) = self.parts.first() else { return false };
         let varying = self.varying();
@@ -141,10 +143,13 @@ impl CompoundKeys<'_> {
             let Some(distinct_ids) = others.map(|position| self.values_at(*position)).max() else {
                 return false;
             };
-            // Two clients can give a key two partitions.
+            // A partition is a small number that comes first, or has about one value per id. Two clients can give an id
+            // two partitions.
             let is_partition =
                 self.is_small(number_position) && (number_position == 0 || self.parts.len() <= 2 * distinct_ids);
-            is_partition || distinct_ids == self.parts.len() || !self.repeat
+            // In a real compound key, the number tells equal ids apart, and the keys repeat. An offset never repeats.
+            let id_alone_is_unique = distinct_ids == self.parts.len();
+            is_partition || id_alone_is_unique || !self.repeat
         })
     }
 

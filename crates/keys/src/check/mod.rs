@@ -78,8 +78,10 @@ fn check_topics(layout: &Layout, import: &Import) -> Result<(), Refusal> {
     }
 }
 
-/// Bad rows are no random sample: they often share a key. A single one is tolerated, such as a truncated last line.
-/// In a list of counts, even that one can be most of the load.
+/// Refuses a file if its unreadable rows could change the answer. They are no random sample: they often share a key.
+///
+/// One in [`SIGNIFICANT`] is tolerated, and so is a single one, such as a truncated last line. A file with weights may
+/// have none, because one row can be most of the load.
 fn check_bad_rows(layout: &Layout, import: &Import) -> Result<(), Refusal> {
     let bad = import.bad.total();
     let is_significant =

@@ -53,6 +53,7 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
     } else {
         DecimalMark::Point
     };
+    // `unclear` is a number such as `48.200`, in which the mark was taken for a thousands separator.
     if let Some(number) = unclear {
         return Some(Ambiguity {
             question: Some("is the decimal separator a comma or a point?"),
@@ -77,11 +78,11 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
     ];
     let is_free = |column: &&Column| !taken.contains(&Some(&column.field)) && column.is_mostly(is_number);
     let other = columns.iter().find(is_free);
-    let counts = |column: &Column| format!("{} is the weight of each key", column.name.trim());
+    let as_weight = |column: &Column| format!("{} is the weight of each key", column.name.trim());
     Some(Ambiguity {
         question: other.map(|_| "which column has the weight of a key?"),
-        assumed: counts(weight),
-        otherwise: other.map_or("each row counts once".to_owned(), counts),
+        assumed: as_weight(weight),
+        otherwise: other.map_or("each row counts once".to_owned(), as_weight),
         layout: Layout {
             weight: other.map(|other| other.field.clone()),
             ..layout.clone()

@@ -164,6 +164,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
     }
 
     // Some tools wrap the key in an object that also describes it: `"key":{"payload":"cart-1","encoding":"text"}`.
+    // The key is then the inner field, so the object itself is dropped.
     let is_wrapped = |column: &Column| names::key(&column.name) == names::WRAPPED_KEY;
     if columns.iter().any(is_wrapped) {
         columns.retain(|column| !column.name.eq_ignore_ascii_case("key"));

@@ -66,11 +66,12 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         rest = rest.strip_prefix(separator)?;
     }
 
+    // The record may consist of labelled fields only.
     if rest.is_empty() && !parts.is_empty() {
         return Some(Pattern::from_parts(parts, end));
     }
     if separator.is_empty() {
-        // The record has only headers in front of the key.
+        // No label has shown the separator. The record must then begin with `NO_HEADERS`, and the separator follows.
         separator = first_marks(rest.strip_prefix(std::str::from_utf8(NO_HEADERS).ok()?)?);
     }
     if separator.is_empty() {
@@ -154,6 +155,7 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
     } else {
         FieldKind::Value
     };
+    // The console consumer prints the value by default, so there is a key only if a field is left for it.
     match (has_headers, separators) {
         (true, 0) => vec![FieldKind::Headers],
         (true, 1) => vec![FieldKind::Headers, value],

@@ -47,7 +47,8 @@ impl<'a> KeySample<'a> {
 
     /// Detects how the keys are written and updates `layout` accordingly. Returns the most important ambiguity.
     pub(super) fn read_into(&self, layout: &mut Layout) -> Option<Ambiguity> {
-        // The quotes and the encoding show in the ordinary keys. Only then can the others be hashed.
+        // The candidates are texts such as `null`, which may stand for a missing key. Deciding that means hashing them,
+        // so the quotes and the encoding are first detected from the ordinary keys.
         let candidates = self.null_candidates(&layout.format);
         let rows = self.rows.iter().copied().filter(|(text, _)| !candidates.contains(text));
         let ordinary = Self { rows: rows.collect() };
@@ -59,13 +60,13 @@ impl<'a> KeySample<'a> {
         // stands for a missing key. If that is not the first candidate, the first candidate counts as a key.
         let is_key = layout.key_form.none.as_deref() != candidates.first().copied();
         // These ambiguities copied the layout before the missing key was decided, so they get that decision now.
-        let written = quotes.or(encoding).map(|mut written| {
-            written.layout.key_form.none.clone_from(&layout.key_form.none);
-            written
+        let notation = quotes.or(encoding).map(|mut notation| {
+            notation.layout.key_form.none.clone_from(&layout.key_form.none);
+            notation
         });
         match missing {
             Some(missing) if is_key || missing.question.is_some() => Some(missing),
-            missing => written.or(missing),
+            missing => notation.or(missing),
         }
     }
 
@@ -117,14 +118,17 @@ impl<'a> KeySample<'a> {
             .collect()
     }
 
-    /// Decides which candidate stands for a missing key. A missing id that became `null` or the empty text is a classic
-    /// hot key, so a candidate that is placed like a key stays one.
+    /// Decides which of the `candidates`, such as `null`, stands for a missing key, and sets it in `layout`. Returns
+    /// that assumption with its opposite.
+    ///
+    /// A missing id that became `null` or the empty text is a classic hot key. So a candidate stays a key if its
+    /// records are in the partition that it hashes to.
     fn missing(&self, candidates: &[&'a str], layout: &mut Layout) -> Option<Ambiguity> {
         let first = *candidates.first()?;
         let null_text = candidates.iter().copied().find(|text| !self.is_key(text, layout));
         layout.key_form.none = null_text.map(str::to_owned);
 
-        // Records without a key would be spread over the partitions.
+        // Records without a key would be spread over the partitions. If they are all in one, ask the user.
         let is_doubtful = |text: &&str| self.only_partition(text, layout).is_some();
         let doubtful = null_text.filter(is_doubtful);
         let in_question = doubtful.unwrap_or(first);
@@ -136,6 +140,7 @@ impl<'a> KeySample<'a> {
         let mut otherwise = format!("{text} is {key}");
         let mut alternative = layout.clone();
         alternative.key_form.none = None;
+        // If the text in question was taken for a key, the assumption and its alternative are the other way round.
         if null_text != Some(in_question) {
             std::mem::swap(&mut assumed, &mut otherwise);
             alternative.key_form.none = Some(in_question.to_owned());
@@ -175,6 +180,7 @@ impl<'a> KeySample<'a> {
         let with_text = Self {
             rows: [(text, Some(partition))].into_iter().chain(others).collect(),
         };
+        // With `none: None`, no text stands for a missing key, so this one is hashed too.
         with_text.is_placed(&KeyForm {
             none: None,
             ..layout.key_form.clone()
@@ -259,6 +265,7 @@ impl<'a> KeySample<'a> {
 
         // The partitions in the file prove an encoding. Without them, the look of the keys only suggests one.
         let placed_encoding = || others().find(|encoding| self.is_placed(&form_with(*encoding)));
+        // Most keys read the same with and without escapes, so a match as text does not rule escapes out.
         let (encoding, is_certain) = if self.is_placed(&as_text) && !self.looks_like(KeyEncoding::Escaped, &as_text) {
             return None;
         } else if let Some(encoding) = placed_encoding() {
@@ -308,6 +315,7 @@ impl<'a> KeySample<'a> {
                     || any_key(|text| text.contains(|char: char| char.is_ascii_alphabetic()))
                         && mostly_decodes_to(is_text)
             }
+            // Words in lower case are valid Base64, too.
             KeyEncoding::Base64 => {
                 mostly_decodes_to(|bytes| schema_id(bytes).is_some())
                     || any_key(|text| text.contains(|char: char| char.is_ascii_uppercase() || char == '='))

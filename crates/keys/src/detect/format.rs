@@ -51,6 +51,7 @@ fn or_a_list(assumed: String) -> Option<FormatAmbiguity> {
 impl DetectedFormat {
     /// Tries each format in turn, from the most distinctive one to a plain list of keys.
     pub(super) fn in_start(start: &Start) -> Self {
+        // A spreadsheet's first line `sep=;` states the separator. Without it, JSON is the most distinctive format.
         match start.separator.map(Format::Delimited).or_else(|| json::format(start)) {
             // `Json(1)` is one array of rows. Lines such as `["eu",42]` or `{"id":42}` may be keys as a whole.
             Some(format @ (Format::JsonLines | Format::Json(1)))
@@ -71,6 +72,7 @@ impl DetectedFormat {
             None => {}
         }
 
+        // The output of `uniq -c`. Here and below, `or_a_list` offers to read each whole line as a key instead.
         if let Some(format) = counted::format(start) {
             let ambiguity = or_a_list("the number beside each key is its count".to_owned());
             return Self {
@@ -96,6 +98,7 @@ impl DetectedFormat {
             ambiguity: or_a_list(format!("each record looks like {pattern}, with the key at %k")),
             format: Format::Pattern(pattern),
         };
+        // Try a tool's output with labels, then columns as in CSV, then a key beside bare numbers or a value.
         template::pattern(records, &end)
             .map(Pattern::with_topic_field)
             .map(by_pattern)

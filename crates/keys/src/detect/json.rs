@@ -65,6 +65,7 @@ fn is_list(text: &str) -> bool {
 }
 
 /// Returns the format of a text that begins with an object: several objects, or one object with the rows in a list.
+/// The number in `Format::Json` counts the brackets around a row, so it is 0 if each object is a row.
 fn objects_from(text: &str) -> Option<Format> {
     // The text is only the start of the file, so it may end inside the first object.
     let Some(end) = value_end(text.as_bytes()) else {
@@ -76,8 +77,8 @@ fn objects_from(text: &str) -> Option<Format> {
         return Some(Format::Json(list_inside(text).unwrap_or(0)));
     }
 
-    // With JSON keys and values, the two are on one line and the next key is on another. That is not a sequence of
-    // rows.
+    // Rows are all separated alike: each starts a new line, or none does. In a dump of JSON keys and JSON values, only
+    // every second object starts one.
     let mut rest = &text[end..];
     let mut starts_new_line = Vec::new();
     while starts_new_line.len() < LOOKED_AT {
@@ -130,6 +131,7 @@ fn list_inside(text: &str) -> Option<u8> {
 
 /// Returns the JSON values that form the rows of `text`, nested inside `depth` brackets.
 pub(super) fn values(text: &str, depth: u8) -> impl Iterator<Item = &str> {
+    // The rows begin with the text, in its outer array, or in the first nested array of objects.
     let begin = match depth {
         0 => Some(0),
         1 => text.find('[').map(|at| at + 1),

@@ -27,7 +27,9 @@ pub(crate) fn is_key_field_unclear(start: &[u8], layout: &Layout, import: &Impor
     // `Some(false)`: the file has no header.
     let (columns, _) = columns(&start, &layout.format, Some(false));
     match columns.get(*key) {
+        // The layout names a column that the file does not have.
         None => true,
+        // So few lines give no evidence against the guess.
         Some(_) if start.lines().count() < MIN_LINES => false,
         Some(_) => Fields {
             layout,
@@ -93,15 +95,17 @@ impl Fields<'_> {
             .columns
             .iter()
             .find(|column| self.layout.weight.as_ref() == Some(&column.field));
-        // A table of counts has each key once, and no count of zero.
+        // A table of counts has each key once, and no count of zero. Consecutive numbers in front of the key are more
+        // likely line numbers.
         let is_no_count = |weight: &Column| {
             let are_line_numbers = weight.is_distinct() && is_consecutive(weight) && self.key > 0;
             !key.is_distinct() || are_line_numbers || weight.texts().any(|text| text.trim() == "0")
         };
-        // `user:7` would be read as a topic and a partition, so look for a colon after an unlabelled topic. Without
-        // one, look in front of the first field.
-        let first = usize::from(self.columns[0].kind == Some(FieldKind::Topic) && !self.is_labelled(0));
-        let splits_prefix = self.text_before(first).ends_with(':') && !self.is_labelled(first);
+        // A key such as `user:7` may have been split at its colon. Its prefix has then become a topic field, or the
+        // fixed text in front of the first field.
+        let begins_with_topic = self.columns[0].kind == Some(FieldKind::Topic) && !self.is_labelled(0);
+        let after_prefix = usize::from(begins_with_topic);
+        let splits_prefix = self.text_before(after_prefix).ends_with(':') && !self.is_labelled(after_prefix);
         splits_prefix
             || self.layout.partition.as_ref() == Some(&key.field)
             || weight.is_some_and(|weight| weight.is_unnamed() && is_no_count(weight))
@@ -141,6 +145,7 @@ impl Fields<'_> {
         // What follows the key is taken for the value, unless it may be more of the key, or JSON that is not the last
         // field.
         let follows_key = index > self.key && (is_last || (!may_continue_key && !is_json(column)));
+        // JSON that does not repeat is a value, wherever it stands.
         is_weight
             || follows_key
             || column.kind == Some(FieldKind::Headers)
@@ -175,12 +180,14 @@ impl Fields<'_> {
     /// Whether the file itself says what the field is, as in `Partition:3`.
     fn is_labelled(&self, index: usize) -> bool {
         let column = &self.columns[index];
+        // The console consumer's `CreateTime:…`, `LogAppendTime:…` and `NO_HEADERS` are part of the field's text.
         let is_self_labelled = |text: &str| text.contains("Time:") || text == "NO_HEADERS";
         match column.kind {
             Some(FieldKind::Timestamp | FieldKind::Headers) if column.texts().any(is_self_labelled) => true,
             Some(FieldKind::JsonValue) => label_in(&self.text_before(index)) == Some(FieldKind::Value),
             // The label of `Key (6 bytes): cart-1` stands before the length.
             Some(FieldKind::Key) if index > 0 && self.columns[index - 1].kind == Some(FieldKind::KeyLength) => true,
+            // The console consumer prints these two fields, which have no kind of their own.
             Some(FieldKind::Other) => ["Delivery:", "Epoch:"]
                 .iter()
                 .any(|label| self.text_before(index).ends_with(label)),

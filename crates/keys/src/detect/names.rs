@@ -146,7 +146,8 @@ pub(crate) fn is_key(name: &str) -> bool {
     key(name) > 6
 }
 
-/// Returns how likely a name is to mean the key; 0 if it does not.
+/// Scores how likely a column's name is to mean the key, by its last word. The highest score wins: `key`, then
+/// `key.payload`, `order_key`, `user_id` and `id`. A name that gives no hint scores 1, and that of another field 0.
 pub(super) fn key(name: &str) -> u32 {
     let words = words(name);
     let last = words.last().map_or("", String::as_str);

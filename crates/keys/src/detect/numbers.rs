@@ -18,6 +18,7 @@ pub(super) fn decimal_mark<'a>(
             has_hundreds |= text.parse().is_ok_and(|number: u32| (100..1000).contains(&number));
             continue;
         }
+        // A number that parses with only one mark votes for it. `48.200` parses with both: as 48.2, and as 48200.
         match [DecimalMark::Point, DecimalMark::Comma].map(|mark| parse_weight(text, mark).is_some()) {
             [true, false] => point_votes += 1,
             [false, true] => comma_votes += 1,

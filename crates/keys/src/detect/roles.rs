@@ -123,6 +123,7 @@ impl Roles {
         let other_key =
             best(free(&[&taken[..], &[key]].concat()), key_score).filter(|other| !is_named && is_text(other));
         Self {
+            // If every column has another role, the first one is the key, too.
             key: key.or((!columns.is_empty()).then_some(0)),
             other_key,
             weight,
@@ -190,7 +191,7 @@ fn key_score(column: &Column) -> usize {
     if name_score != 1 {
         return 2 * name_score;
     }
-    // If the name gives no hint, prefer text that is not JSON. If the column has no name, prefer values that repeat.
+    // Otherwise the contents decide. The best is an unnamed column whose values repeat, then text, numbers, and JSON.
     let (distinct, all) = column.distinct();
     let is_text = column.texts().any(|text| !is_number(text));
     let is_json = column.is_mostly(|text| text.starts_with(['{', '[']) && text.contains('"'));

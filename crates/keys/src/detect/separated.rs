@@ -32,7 +32,8 @@ pub(super) fn format(start: &Start) -> Option<Format> {
 
     let begins_with_number = start.text.starts_with(|char: char| char.is_ascii_digit());
     match best {
-        // Binary values contain quotes and line ends, which a CSV reader would act on. A pattern reads these.
+        // A zero byte shows binary values, whose quotes and line ends a CSV reader would act on. Leave such a file to
+        // the patterns if it looks like a tool's dump: a key and a value, or numeric metadata in front.
         Some(((_, columns), b'\t')) if start.text.contains('\0') && (columns == 2 || begins_with_number) => None,
         // The quotes belong to the key, and a CSV reader would strip them. So use a pattern: key, separator, value.
         Some((_, separator)) if has_own_quotes(start, separator) => {

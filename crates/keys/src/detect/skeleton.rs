@@ -46,11 +46,11 @@ pub(super) fn is_separator_char(char: char) -> bool {
     !char.is_alphanumeric() && !matches!(char, '"' | '\'' | '{' | '\0')
 }
 
-/// Finds the record terminator, which is usually a line end.
+/// Finds the record terminator, which is usually a line end. `skeleton` has `{}` in place of each JSON value.
 pub(super) fn record_end(skeleton: &str) -> String {
     let body = skeleton.trim_matches(['\n', '\r']);
+    // Only the gaps between two JSON values count, not the text before the first or behind the last.
     let gaps: Vec<&str> = body.split(JSON).skip(1).collect();
-    // The text behind the last value ends the file.
     let gaps = &gaps[..gaps.len().saturating_sub(1)];
     let Some(first) = gaps.first() else {
         return "\n".to_owned();
@@ -67,6 +67,7 @@ pub(super) fn record_end(skeleton: &str) -> String {
     if body.contains('\n') {
         return "\n".to_owned();
     }
+    // All records are on one line, so the punctuation behind each value must end them.
     let marks = &common[..common.find(|char| !is_separator_char(char)).unwrap_or(common.len())];
     if marks.is_empty() { "\n" } else { marks }.to_owned()
 }

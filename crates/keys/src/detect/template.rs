@@ -284,8 +284,10 @@ fn digits(text: &str) -> usize {
     text.bytes().take_while(u8::is_ascii_digit).count()
 }
 
-/// Returns the fields of the example, each with the text in front of it, and the text behind the last field. Words
-/// between fields are fixed text if `words_are_text` is set and 90 % of the records have them. Otherwise they are a
+/// Returns the fields of the example, each with the text in front of it, and the text behind the last field. `found`
+/// has the fields that are recognised already, and this looks at the gaps between them.
+///
+/// Words in a gap are fixed text if `words_are_text` is set and 90 % of the records have them. Otherwise they are a
 /// field without a label, which may be the key.
 fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: bool) -> Option<(Parts, String)> {
     let mut parts = Vec::new();
@@ -298,12 +300,12 @@ fn parts(example: &str, found: &[FieldMatch], records: &[&str], words_are_text: 
     // `None` stands for the end of the record.
     let all = found.iter().copied().map(Some).chain([None]);
     for next in all {
-        // The text from the end of the previous field to this one. If the previous field is a text, it begins at that
-        // field's start.
+        // The gap reaches up to the label of the next field. It includes the previous field, if that is free text.
         let gap = &example[end..next.map_or(example.len(), |next| next.label)];
         // The separator is the punctuation at the gap's end, except for brackets that close the field, as in `cart[1]`.
         let separator_length = if next.is_some() {
             let (field, punctuation) = gap.split_at(gap.trim_end_matches(is_separator_char).len());
+            // After a field with a known end, the gap begins with that field's separator, which is skipped.
             let start = if is_free_text || end == 0 {
                 0
             } else {
@@ -368,7 +370,8 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         return Pattern::from_parts(parts, behind);
     };
 
-    // Numbers in brackets are partitions, unless their values show another meaning.
+    // The values of a field such as `[4]` may show its meaning. Otherwise the first such number is the partition, and
+    // a further one the offset.
     let numbers = |index: usize| {
         columns[index]
             .iter()

@@ -15,6 +15,7 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
     // Each part is a field with the literal text before it. No other field gives the partitions, hence `None`.
     let (mut parts, after_last_field) = key_and_numbers(&texts, None);
     let end = &(after_last_field + end);
+    // Find the separator between the key and a value. Without numeric metadata, it is the only evidence of a pattern.
     let between = if parts.len() > 1 {
         behind_key(&parts, &Pattern::from_parts(parts.clone(), end), records)
     } else {
@@ -74,13 +75,15 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
         let marks = &first[start + closing_brackets(&first[..start], &first[start..marks_end])..marks_end];
         // `://` and `:\` belong to a URL or a path.
         let is_in_path = marks.starts_with(":/") || marks.starts_with(":\\");
+        // A tab, a bar and the control characters SOH and US separate on their own. Other marks must be several.
         let looks_like_separator = marks.contains(['\t', '|', '\u{1}', '\u{1f}'])
             || (marks.len() > 1 && marks.contains([':', '=', '>', '~', '#']) && !is_in_path);
 
+        // A key must precede the separator, so it cannot be at offset 0.
         let has_marks = |text: &&&str| text.find(marks).is_some_and(|offset| offset > 0);
         let count = texts.iter().filter(has_marks).count();
-        // Lines without the separator may continue a value. Only a tab never occurs in a key, so a tab needs fewer
-        // lines.
+        // Lines without the separator may continue a value. A tab never occurs in a key, so a quarter of the lines is
+        // evidence enough. Any other separator needs 95 %.
         let min_count = if marks == "\t" {
             texts.len().div_ceil(4)
         } else {

@@ -60,6 +60,7 @@ impl Collector {
                 Ok(cells) => {
                     RowFields::from_columns(&self.layout, true, |column| cells.get(column).copied()).map(|fields| {
                         RowFields {
+                            // A size that the record states wins over the length of the value as it is printed.
                             value_bytes: pattern.value_length(&cells).map_or(fields.value_bytes, u64::from),
                             ..fields
                         }
@@ -68,6 +69,7 @@ impl Collector {
                 // A line that is no record may continue the previous record's value, or be a message of the tool.
                 Err(NoRecord::MoreJson) => return self.continue_value(row),
                 Err(NoRecord::More) => {
+                    // Outside JSON this is only a guess, so the first such line is kept for the checks of the import.
                     self.import
                         .first_continuation
                         .get_or_insert_with(|| SourceLine::new(line, row));
@@ -180,14 +182,16 @@ impl Collector {
         };
 
         match key {
-            Some(at) => self.import.keys.count(at, weight),
+            Some(index) => self.import.keys.count(index, weight),
             None => self.import.without_key.add(weight),
         }
+        // The value, and any further lines of it, count for this key and partition.
         self.latest_key = key;
         self.latest_partition = fields.partition();
         if let Some(partition) = self.latest_partition {
             self.import.key_partitions.count_row(key, partition, weight);
         }
+        // A row with a weight stands for many records, so its value does not tell their size.
         if fields.value_bytes > 0 && fields.weight.is_none() {
             self.count_value(fields.value_bytes);
         }

@@ -50,6 +50,7 @@ enum Next {
 }
 
 impl Delimited {
+    /// Creates a reader at the start of a file. `header` says whether the first row names the columns.
     pub(super) fn new(separator: u8, header: bool) -> Self {
         Self {
             parser: parser(separator),
@@ -59,6 +60,7 @@ impl Delimited {
             at_start: true,
             line: 1,
             taken: 0,
+            // The parser writes the fields into `text`, and their ends into `ends`. Both grow when they are full.
             text: vec![0; 1024],
             text_used: 0,
             ends: vec![0; 64],
@@ -128,6 +130,7 @@ impl Delimited {
             }
         }
         self.line += line_ends(row);
+        // The parser ends a row at CR, so the LF of a CR LF is still to come.
         self.after_cr = row.last() == Some(&b'\r');
         self.forget_row();
         Next::Row(length)
@@ -157,6 +160,7 @@ impl Delimited {
 
     /// Reports the current row, which has an unclosed quote or is too long, and returns where to resume.
     fn unfinished(&mut self, rest: &[u8], collector: &mut Collector) -> Next {
+        // Start afresh: the parser may still be inside quotes. If this row was the header, the next one is data.
         self.header = false;
         self.after_cr = false;
         self.parser = parser(self.separator);
@@ -173,6 +177,7 @@ impl Delimited {
             return Next::Row(end + 1);
         }
 
+        // Otherwise give up the whole row. `skipping` drops what lies beyond the limit, up to the next line.
         let kind = if rest.len() > MAX_ROW_BYTES {
             BadKind::RowTooLong
         } else {
@@ -207,6 +212,7 @@ impl Delimited {
     fn blank_lines(&mut self, rest: &[u8], collector: &mut Collector) -> usize {
         for (index, byte) in rest.iter().enumerate() {
             match byte {
+                // This is the second byte of a CR LF, whose line is already counted.
                 b'\n' if self.after_cr => self.after_cr = false,
                 b'\n' | b'\r' => {
                     self.after_cr = *byte == b'\r';

@@ -36,6 +36,7 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, 
     let [key, weight, timestamp, partition, value, topic] = find(line, &paths)?;
     // Each value is still raw JSON. `text` unquotes it, and fails with the given kind for an object or an array.
     let is_not_null = |written: &&str| *written != "null";
+    // If the layout has a weight, each row must have one. The other fields may be missing or null.
     let weight = match (&layout.weight, weight.filter(is_not_null)) {
         (Some(_), None) => return Err(BadKind::MissingField),
         (_, weight) => weight.map(|written| text(written, BadKind::BadWeight)).transpose()?,
@@ -50,6 +51,7 @@ pub(super) fn pick<'a>(line: &'a str, layout: &Layout) -> Result<RowFields<'a>, 
             .transpose()?,
         weight,
         timestamp: timestamp.transpose()?,
+        // A row still counts if its partition or topic cannot be read.
         partition: partition.and_then(|written| text(written, BadKind::NotJson).ok()),
         topic: topic
             .filter(is_not_null)

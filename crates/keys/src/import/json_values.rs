@@ -81,6 +81,7 @@ impl JsonValues {
                     };
                     Step::Done(found.unwrap_or(rest.len()))
                 }
+                // After a value without an end, look for the start of the next row.
                 State::Lost(indent) => self.lost(rest, indent, at_end),
                 State::LongLine => {
                     let end = memchr(b'\n', rest);
@@ -151,10 +152,12 @@ impl JsonValues {
             b'{' | b'[' | b'"' => self.state = State::Aside(ValueEnd::default()),
             _ => return self.word(rest, at_end, collector),
         }
+        // The new state reads the value from its first byte.
         Step::Done(0)
     }
 
-    /// Reads a number, `true`, `null`, or text that is not JSON.
+    /// Reads a number, `true` or `null` up to its delimiter, or text that is not JSON up to the end of its line. It
+    /// counts as a row only where the rows are, and is skipped elsewhere.
     fn word(&mut self, rest: &[u8], at_end: bool, collector: &mut Collector) -> Step {
         let is_scalar = matches!(rest[0], b'0'..=b'9' | b'-' | b't' | b'f' | b'n');
         let ends = |byte: &u8| {

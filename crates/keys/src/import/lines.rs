@@ -100,6 +100,7 @@ impl Lines {
         } else if is_notice(row) {
             collector.notice();
         } else if !std::mem::take(&mut self.header) {
+            // The row is data. Only the first one can be the header, so `take` has cleared the flag.
             collector.line(line, row);
         }
     }

@@ -193,6 +193,7 @@ impl Importer {
         let reader = match &layout.format {
             Format::Delimited(separator) => Reader::Delimited(Box::new(Delimited::new(*separator, has_header))),
             Format::List => Reader::Lines(Lines::new("\n", has_header)),
+            // JSON never has a header.
             Format::JsonLines => Reader::Lines(Lines::new("\n", false)),
             Format::Json(depth) => Reader::JsonValues(JsonValues::new(*depth)),
             Format::Pattern(pattern) => Reader::Lines(Lines::new(pattern.end(), has_header)),

@@ -23,9 +23,9 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
         return None;
     }
 
-    // The digits without the decimal mark, and the position of the sixth decimal, counted from the first digit.
+    // The millionths are the digits up to the sixth decimal, without the decimal mark. The next digit rounds them.
     let digits = whole.bytes().chain(fraction.bytes());
-    let end = i64::from(exponent) + whole.len() as i64 + 6;
+    let kept_digits = i64::from(exponent) + whole.len() as i64 + 6;
     let mut value: Weight = 0;
     let mut rounding = 0;
     for (position, digit) in (0..).zip(digits) {
@@ -33,9 +33,9 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
             return None;
         }
         let digit = Weight::from(digit - b'0');
-        if position < end {
+        if position < kept_digits {
             value = value * 10 + digit;
-        } else if position == end {
+        } else if position == kept_digits {
             rounding = Weight::from(digit >= 5);
         }
         if value > LARGEST {
@@ -46,7 +46,7 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
     // Append the zeros that the text leaves out, up to the sixth decimal.
     let written = (whole.len() + fraction.len()) as i64;
     if value > 0 {
-        for _ in written..end {
+        for _ in written..kept_digits {
             value *= 10;
             if value > LARGEST {
                 return None;

@@ -57,7 +57,7 @@ impl PatternRows {
 
     /// Splits the next line into its fields, or says why it is not a record. The lines must come in order.
     pub(super) fn line<'a>(&mut self, line: &'a [u8]) -> Result<Cells<'a>, NoRecord> {
-        // The inner lines of a JSON value are indented.
+        // The inner lines of a pretty-printed JSON value are indented, and a bracket alone on its line ends it.
         if self.unfinished_json && matches!(line.first(), Some(b' ' | b'\t' | b'}' | b']')) {
             self.unfinished_json = !matches!(line, b"}" | b"]");
             return Err(NoRecord::MoreJson);
@@ -74,7 +74,8 @@ impl PatternRows {
         if self.counted_key.is_some_and(|key| is_notice(cells[key])) {
             return Err(NoRecord::Notice);
         }
-        // Note whether the next line can belong to this value. Only complete JSON rules that out.
+        // Note whether the next line can belong to this value. Only complete JSON rules that out. `json_at_end` is the
+        // index of the last field, if that is a JSON value.
         self.unfinished_json = self.json_at_end.is_some_and(|value| is_begun(cells[value]));
         let is_json = self.json_at_end.is_some_and(|value| cells[value].starts_with(b"{"));
         self.value_may_continue = self.unfinished_json || !is_json;

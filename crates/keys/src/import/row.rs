@@ -62,6 +62,7 @@ impl<'a> RowFields<'a> {
             key: Some(key),
             weight: optional(&layout.weight)?,
             timestamp: optional(&layout.timestamp)?,
+            // A row still counts if its partition or topic cannot be read.
             partition: optional(&layout.partition).unwrap_or_default(),
             topic: optional(&layout.topic).unwrap_or_default(),
             value_bytes,

@@ -26,7 +26,8 @@ fn epoch(text: &str) -> Option<u64> {
         return None;
     }
     let number: u64 = whole.parse().ok()?;
-    // The size shows the unit: seconds, milliseconds, microseconds, or else nanoseconds.
+    // The size shows the unit: seconds, milliseconds, microseconds, or else nanoseconds. Each limit is the year 5138 in
+    // one unit, and 1973 in the next. `scaled` reads the decimals that make up whole microseconds.
     match number {
         0..100_000_000_000 => Some(number * 1_000_000 + scaled(fraction.as_bytes(), 6)),
         100_000_000_000..100_000_000_000_000 => Some(number * 1000 + scaled(fraction.as_bytes(), 3)),
@@ -62,6 +63,7 @@ fn rfc_3339(text: &str) -> Option<u64> {
         Some((hours, minutes)) if minutes.len() == 2 => [hours, ":", minutes],
         _ => [zone, "", ""],
     };
+    // ISO 8601 allows a decimal comma, which becomes a point.
     let (point, decimals) = fraction
         .strip_prefix(',')
         .map_or(("", fraction), |decimals| (".", decimals));

@@ -22,7 +22,7 @@ impl ValueEnd {
                 continue;
             }
             if self.in_text {
-                // Skip to the closing quote, or to the next escape.
+                // Skip past the closing quote, or the next backslash. The current byte is at `position - 1`.
                 position += memchr2(b'"', b'\\', &bytes[position - 1..])?;
                 self.escaped = bytes[position - 1] == b'\\';
                 // After a backslash the string goes on, and a quote ends it.

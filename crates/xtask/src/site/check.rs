@@ -17,7 +17,8 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
 
     let mut all_problems = Vec::new();
     for page in names.iter().filter(|name| name.ends_with(PAGE)) {
-        // A chapter may link to its sources, so links to other sites are hidden from the check.
+        // The check refuses absolute addresses, but a chapter may link to its sources. So those links are removed
+        // first.
         let text = site.text(page)?.replace("<a href=\"https://", "");
         all_problems.extend(in_file(page, page_problems(&text)));
     }
@@ -46,6 +47,7 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
 fn print_sizes(site: &SiteFolder, names: &[String]) -> Outcome {
     let mut first = 0;
     let mut on_demand = 0;
+    // The single-file version only repeats the site, so it is not counted.
     for name in names.iter().filter(|name| *name != SINGLE_FILE) {
         let sum = if name.contains('/') { &mut on_demand } else { &mut first };
         // 6 is the compression level, the default of gzip.

@@ -29,6 +29,7 @@ pub(crate) fn finish() -> Outcome {
     policy::allow_inline_styles(&site)?;
     add_app_size(&site)?;
     preload_styles(&site)?;
+    // The development server needs none of the remaining steps.
     if development::is_served(&site.text(PAGE)?) {
         return development::prepare(&site);
     }
@@ -36,6 +37,7 @@ pub(crate) fn finish() -> Outcome {
     if env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "debug") {
         return Ok(());
     }
+    // The order matters: the list of files names the hashed folders, and the single file packs the finished site.
     single_file::fill_shell(&site)?;
     release::hash_folders(&site)?;
     release::add_list(&site)?;

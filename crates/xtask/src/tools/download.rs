@@ -130,6 +130,7 @@ mod tests {
             ),
             (serve("200 OK", whole[..whole.len() / 2].to_vec()), "cannot unpack"),
             (serve("200 OK", archive("other", "")), "has no trunk"),
+            // The archive is intact, but has the wrong version.
             (serve("200 OK", whole), "does not start"),
         ] {
             let tools = tempfile::tempdir().unwrap();

@@ -226,6 +226,7 @@ impl Tool {
         ] {
             install.env(format!("CARGO_PROFILE_RELEASE_{setting}"), value);
         }
+        // Optimise only the crates in which the tool spends its time.
         for name in self.hot_crates {
             install.arg(format!("--config=profile.release.package.{name}.opt-level=1"));
         }

@@ -161,6 +161,8 @@ struct ReportParams {
 }
 
 impl Report {
+    /// Builds the report on the keys in `import`. `reading` says how the file was read. `placed` is the partitioning
+    /// inferred from the partitions in the file, if it has any. `partitioner` is the one that the report computes with.
     pub(super) fn of(
         args: &Args,
         reading: Reading,
@@ -170,16 +172,16 @@ impl Report {
     ) -> Self {
         let keys = &import.keys;
         let partitions_in_file = placed.map(|placed| placed.partitions);
+        // `now` is the current partition count, and `then` the count after a planned change.
+        let assumed_partitions = partitions_in_file.unwrap_or(DEFAULT_PARTITIONS);
         let params = ReportParams {
-            now: args
-                .partitions
-                .map_or(partitions_in_file.unwrap_or(DEFAULT_PARTITIONS), |asked| asked.now),
+            now: args.partitions.map_or(assumed_partitions, |asked| asked.now),
             then: args.partitions.and_then(|asked| asked.then),
             max_keys: args.max_keys(),
         };
         let name = |index: KeyIndex| keys.key(index).to_owned();
         // `computed` is the load that the partitioner gives. `in_file` is the load by the partitions that the rows
-        // name, if they name any. `params.now` and `params.then` are the partition counts before and after a change.
+        // name, if they name any.
         let computed = shares(keys, params.now);
         let in_file = import.key_partitions.shares(keys, params.now);
         let total_weight = keys.total().weight;
@@ -211,7 +213,7 @@ impl Report {
             other_lines: import.other_lines(),
             rows_without_key: import.without_key.rows,
             rows_per_s: import.rows_per_s(),
-            // The rate is in thousandths, and `decimal` takes units of which `ONE` makes 1.
+            // Convert the rate from thousandths to a `Weight`, a fixed-point number in which `ONE` is 1.
             records_per_second: import
                 .rate_permille()
                 .map(|rate| decimal(Weight::from(rate) * (ONE / 1000))),
@@ -263,6 +265,7 @@ impl Report {
 }
 
 impl Spread {
+    /// Describes how the load spreads over the partitions: the share of each, and how uneven the shares are.
     fn of(shares: &Shares) -> Self {
         let partitions = (0..).zip(&shares.partitions).map(|(partition, share)| Partition {
             partition,
@@ -289,6 +292,7 @@ impl RepartitionReport {
         let keys = &import.keys;
         let from = params.now;
         let moved = moved(keys, from, to);
+        // All keys, the heaviest first, each with its old and its new partition.
         let key_partitions = keys
             .top(keys.len())
             .into_iter()

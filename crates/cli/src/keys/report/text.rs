@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 impl Report {
     /// Formats the whole report.
     pub(in crate::keys) fn table(&self) -> String {
-        let mut text = self.read();
+        let mut text = self.about_input();
         let has_partitions = !self.in_file.is_empty();
         // `now` is the load by the partitions in the file, and `computed` is the load by the chosen partitioner.
         if has_partitions {
@@ -19,6 +19,7 @@ impl Report {
         }
         let _ = writeln!(text, "\n{} --partitioner chooses another.", self.about_partitioner);
         let _ = writeln!(text, "\n{}", self.top_keys());
+        // Print the computed load, unless it would repeat the table of the load in the file.
         if !has_partitions || self.computed != self.now {
             text.push_str(&self.computed.table());
         }
@@ -68,7 +69,7 @@ impl Report {
     }
 
     /// Describes the rows that were read, and the bad rows.
-    fn read(&self) -> String {
+    fn about_input(&self) -> String {
         let mut text = self.reading.text();
         let _ = write!(
             text,
@@ -91,6 +92,7 @@ impl Report {
         if let Some(warning) = &self.sample_warning {
             let _ = writeln!(text, "\nwarning: {warning}\n");
         }
+        // Remarks on the file: its partitions, a key with large records, its partitioner, and schema ids in its keys.
         for sentence in self
             .in_file
             .iter()
@@ -105,6 +107,7 @@ impl Report {
 }
 
 impl Spread {
+    /// Formats the load of each partition, and the skew. The last column is shown only if the bytes are skewed.
     fn table(&self) -> String {
         let head = ["partition", "keys", "rows", "weight", "share", "share of bytes"];
         let columns = if self.has_byte_skew { head.len() } else { head.len() - 1 };
@@ -128,8 +131,11 @@ impl Spread {
 }
 
 impl Hottest {
+    /// Names the hottest key, and says from which count on more partitions do not help.
     fn sentence(&self) -> String {
         let key = quoted(&self.key);
+        // `fits_until` is the highest partition count at which the key is at most one partition's fair share of the
+        // load.
         let until = match self.fits_until {
             Some(until) => format!(
                 "with more than {until} partitions it alone is more than a fair share of one, and more do not help"
@@ -146,6 +152,7 @@ impl Hottest {
 }
 
 impl RepartitionReport {
+    /// Formats the load with the new partition count, and the keys that move to another partition.
     fn table(&self) -> String {
         let mut text = format!(
             "\nwith {} partitions\n{}",
@@ -173,6 +180,7 @@ impl RepartitionReport {
 }
 
 impl Salt {
+    /// Formats the skew before and after salting, and the share of each partition after it.
     fn table(&self) -> String {
         let before = ratio_rounded(self.skew_permille_before);
         let after = ratio_rounded(self.skew_permille);

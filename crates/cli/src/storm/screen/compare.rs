@@ -74,8 +74,9 @@ impl Moment<'_> {
         self.events.processed.contains(id) || self.events.skipped.contains(id)
     }
 
-    /// Counts the forwarded records that are neither finished nor in reach of the group. The count is a range while the
-    /// group holds records in memory, which the logs cannot show.
+    /// Counts the records that were lost after a failure: forwarded to a retry topic or the DLQ, but neither finished
+    /// nor in a log where the group would still read them. The count is a range while the group holds records in
+    /// memory, which the logs cannot show.
     fn gone(&self) -> RangeInclusive<u64> {
         let is_stored = |id| self.backlogs.values().any(|backlog| backlog.uncommitted.contains(id));
         let forwarded = self.events.forwarded.iter();
@@ -128,6 +129,7 @@ impl Moment<'_> {
 impl Comparison {
     /// Checks all that the page shows against `events` and the logs, unless a leader or a coordinator is missing.
     pub(super) fn compare(&mut self, playback: &Playback, events: &EventCounts) {
+        // No lesson step highlights anything in the snapshot.
         let may_point = false;
         // The snapshot is taken even if nothing can be compared now: the page draws at any moment, and what it has
         // cached then must not spoil a later count.
@@ -193,9 +195,11 @@ impl Comparison {
         let Some(balance) = group.and_then(|group| group.balance) else {
             return;
         };
+        // With two regions, this region's events lack a part of what the group has processed.
         if !moment.has_one_region() {
             return;
         }
+        // The balance counts each record once, so one that was processed is neither skipped nor in the DLQ.
         let skipped = events.skipped.difference(&events.processed).count();
         let dlq = moment.backlogs.get(&ConsumerRole::DeadLetter);
         let dead = dlq
@@ -243,7 +247,8 @@ impl Comparison {
             moment.events.skipped.len() as u64,
         );
 
-        // A record that a retry group has passed over is in the line "never processed" instead.
+        // The logs give a range for the records that were lost after a failure. Those that a retry group has passed
+        // over are in the line "never processed" instead, which lowers the minimum.
         let (min, max) = moment.gone().into_inner();
         let min = min.saturating_sub(line(Metric::LOST_BY_GROUP));
         self.within("Result: lost after a failure", line(Metric::LOST_IN_RETRY), min..=max);
@@ -258,7 +263,8 @@ impl Comparison {
 
         // A dead letter may be older than the last redeployment.
         let applications = || moment.focus.group_so_far().map(|group| &group.application);
-        // If a record must pass every retry topic, it fails once in each of them, and once in the main topic.
+        // The number of attempts is known only if every failed record passes through all of the group's own retry
+        // topics. It then fails once in each of these tiers, and once in the main topic.
         let tries_each_topic = applications()
             .all(|it| it.policy == FailurePolicy::RetryTopics && it.retries_poison && !it.shares_retry_topics);
         let attempts_per_deployment = || applications().map(|it| u64::from(it.tiers()) + 1);
@@ -292,7 +298,8 @@ impl Comparison {
             self.equal("attempts: blocking records", is_shown.into(), 1);
             self.failed_attempts(moment, record.id, &list);
 
-            // *Flow* marks a partition of the main topic by its index. That of a retry topic has none.
+            // A blocked partition of the main topic must be marked by its index. A mark for a retry topic has no index,
+            // so any mark will do.
             let is_in_main_topic = Some(record.partition.topic) == moment.focus.topic_id();
             let mut symptoms = moment.shown.symptoms.iter();
             let is_marked = symptoms.any(|symptom| {
@@ -365,6 +372,7 @@ impl Comparison {
             }
         }
 
+        // Check the DLQ's tiles only while no record is on its way in or out.
         let is_redriving = moment
             .focus
             .retries()
@@ -372,7 +380,7 @@ impl Comparison {
             .iter()
             .any(|letter| letter.is_leaving);
         if !moment.events.has_writes_in_flight() && !is_redriving {
-            // The strip shows some of the dead letters, among them those that were redriven.
+            // The strip must show a tile if a dead letter waits. It may also show redriven ones that are still stored.
             let strip = hotspots.iter().find(|hotspot| hotspot.id == "dead-letters");
             let records = hotspots.iter().filter(|hotspot| hotspot.id.starts_with("record"));
             let tiles = records.filter(|record| strip.is_some_and(|strip| strip.rect.overlaps(&record.rect)));

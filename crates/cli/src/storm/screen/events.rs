@@ -107,11 +107,13 @@ impl EventCounts {
             Fact::RecordSkipped { subject, sequence, .. } => {
                 self.skipped.insert((subject, sequence));
             }
+            // The consumer forwards the record to another topic. `RecordStoredOn` is the acknowledgement of that write.
             Fact::RecordSentOn {
                 subject, sequence, to, ..
             } => {
                 let id = (subject, sequence);
                 self.writes.push(Write { node, id, to });
+                // Such an application may commit the record before the write is stored.
                 if focus.group().application.commits_before_ack {
                     self.forwarded.insert(id);
                 }
@@ -174,8 +176,10 @@ impl EventCounts {
         let is_at =
             |record: &FailingRecord, partition, offset| record.partition == partition && record.offset == offset;
         match event.fact {
-            // The thread finishes a poll from before a rebalance. The partition's new owner does not wait for that.
+            // Ignore a failure in a revoked partition: the thread only finishes a poll from before the rebalance, and
+            // the new owner does not wait for it.
             Fact::AttemptFailed { partition, .. } if !has_workers && self.revoked.contains(&(node, partition)) => {}
+            // A record fails for the first time.
             Fact::AttemptFailed {
                 partition,
                 offset,
@@ -183,7 +187,8 @@ impl EventCounts {
                 sequence,
                 ..
             } if !self.failing.iter().any(|record| is_at(record, partition, offset)) => {
-                // A thread that repeats its poll can fail at an earlier record this time.
+                // Without workers, a partition has only one failing record. A thread that repeats its poll can fail at
+                // an earlier one this time.
                 self.failing
                     .retain(|record| has_workers || record.partition != partition);
                 self.failing.push(FailingRecord {
@@ -194,7 +199,7 @@ impl EventCounts {
                     since_us: event.at,
                 });
             }
-            // After a lost disk, the same offset can hold another record.
+            // The offset fails again. Update the id, because after a lost disk the offset can hold another record.
             Fact::AttemptFailed {
                 partition,
                 offset,
@@ -222,6 +227,7 @@ impl EventCounts {
                 self.failing
                     .retain(|record| record.node != node || record.partition != partition);
             }
+            // The consumer has moved its position or given up the partition or its record, so the retries there end.
             Fact::PositionSet { partition, .. }
             | Fact::LogTruncationDetected { partition, .. }
             | Fact::OffsetsSkipped { partition, .. }

@@ -32,12 +32,14 @@ pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTree
 fn read_topic(focus: Focus, role: ConsumerRole, events: &EventCounts) -> Option<TopicBacklog> {
     let mut backlog = TopicBacklog::default();
     let image = focus.authoritative_image();
+    // A topic that does not exist has no backlog.
     let Some((topic, _)) = image.topic(&focus.topic_for(role)) else {
         return Some(backlog);
     };
 
     for (id, state) in image.partitions_of(topic) {
         let replica = focus.running_broker(state.leader?)?.replica(id)?;
+        // The elected leader has not learnt of its election yet.
         if !replica.is_leader() || replica.leader_epoch != state.leader_epoch {
             return None;
         }
@@ -57,11 +59,14 @@ impl TopicBacklog {
         events: &EventCounts,
     ) -> Option<()> {
         let group = focus.group().name_for(role);
-        let commit = focus.group_named(&group)?.1.offset_and_metadata(id);
+        let (_, coordinator) = focus.group_named(&group)?;
+        let commit = coordinator.offset_and_metadata(id);
         let committed = commit.as_ref().map(|commit| resume_offset(commit, log));
-        // After a truncation, the offsets in the metadata belong to other records.
+        // The commit's metadata lists the offsets that were redriven out of turn. Ignore it after a truncation, because
+        // those offsets then belong to other records.
         let commit = commit.filter(|commit| Some(commit.offset) == committed);
 
+        // Find the next offset that the partition's owner processes. For the DLQ, only the commit counts.
         let position = if role == ConsumerRole::DeadLetter {
             None
         } else {
@@ -89,6 +94,8 @@ impl TopicBacklog {
         };
         // A commit below the log's start leads to another reset, so it brings no skipped record back.
         let resumes_at = committed.filter(|at| *at >= log.start()).or(reset).unwrap_or(0);
+        // The records from `first_waiting` on are still to be processed. Those from `first_uncommitted` on would be
+        // read again after a crash.
         let first_waiting = position.unwrap_or(resumes_at);
         let first_uncommitted = first_waiting.min(resumes_at);
 
@@ -109,6 +116,7 @@ impl TopicBacklog {
                 if self.waiting == waiting_before
                     && let Some(headers) = entry.batch.headers().get(index)
                 {
+                    // A record cannot be overdue before it was written.
                     let due_us = headers.due_us.max(entry.batch.sent_us(index));
                     self.overdue_us = self.overdue_us.max(focus.now().saturating_sub(due_us));
                 }

@@ -53,7 +53,7 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     let mut coverage = checked.coverage;
     let mut result = outcome(storm, world, "screen-matches-logs", problem);
     if result.violation.is_none() {
-        // The stage has no storm's cluster to show, so the seed chooses a lesson or the free mode for it.
+        // The stage is checked on a run of its own: a lesson or the free mode, which the storm's seed chooses.
         match stage::play(storm.calm_setup.seed) {
             Ok(of_stage) => coverage.extend(of_stage),
             Err(problem) => result = outcome(storm, world, "headline-is-true", Some(problem)),

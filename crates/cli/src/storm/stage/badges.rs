@@ -55,6 +55,7 @@ fn of_partitions(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus
             affected.push(u64::from(id.index));
         }
     }
+    // A badge that counts partitions must not overstate. One that names them must be right about each.
     Some(match subject {
         "# partitions " => affected.len() as u64 >= numbers[0],
         _ => numbers.iter().all(|index| affected.contains(index)),
@@ -88,8 +89,10 @@ fn of_processes(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     })
 }
 
-/// Returns the node that a badge begins with, and the words after it.
+/// Returns the node that a badge begins with, such as `Broker #`, and the words after it. `words` has `#` in place of
+/// each of the `numbers`.
 fn split_node<'a>(words: &'a str, numbers: &[u64], focus: Focus) -> Option<(NodeId, &'a str)> {
+    // A system, such as Kafka Connect, goes by its title. Any digits in that must become `#`, as they have in `words`.
     for system in System::ALL {
         let (title, _) = split_numbers(&capitalised(system.title()));
         if let Some(rest) = words.strip_prefix(&format!("{title} ")) {
@@ -133,6 +136,7 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
             brokers().filter(|node| is_at_a_cut(focus, *node)).count() as u64 >= count
         }
         ("No controller is active", []) => focus.active_controller().is_none(),
+        // The simulator models a full disk as one with a throughput of 0.
         ("The disk of broker # is full", &[number]) => {
             let id = broker_called(focus, number)?;
             let brokers = focus.view().brokers;
@@ -153,7 +157,8 @@ fn of_cluster(words: &str, numbers: &[u64], focus: Focus) -> Option<bool> {
     })
 }
 
-/// Checks a badge about producers or consumers. `words` has `#` in place of each of the `numbers`.
+/// Checks a badge about producers or consumers. `words` has `#` in place of each of the `numbers`. Returns whether the
+/// badge is true, or `None` if it is of another kind.
 fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -> Option<bool> {
     let group = focus.group().name();
     // A consumer that is closing reads nothing any more.
@@ -174,6 +179,7 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
             &[index],
         ) => evidence.is_blocked(focus, index as u16),
         ("Failing records block # partitions", &[count]) => {
+            // A record blocks if it keeps failing, or if its write to a retry topic or the DLQ does.
             (failing.len() + focus.failed_retry_writes().len()) as u64 >= count
         }
         ("No consumer is running", []) => {
@@ -189,7 +195,7 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
             idle.count() as u64 >= count
         }
         ("The group is still rebalancing", []) => focus.history().is_some_and(GroupHistory::is_rebalancing),
-        // The check of the storm's own run counts these in the logs.
+        // The engine's count is trusted here, because `screen-matches-logs` compares it with the logs.
         ("A failed record is lost" | "# failed records are lost", _) => {
             focus.lost_in_retry() == numbers.first().copied().unwrap_or(1)
         }
@@ -211,7 +217,10 @@ fn of_clients(words: &str, numbers: &[u64], evidence: &Evidence, focus: Focus) -
         _ if words.contains(", and blocks ") => !focus.failed_retry_writes().is_empty(),
         _ if words.starts_with("A failing record blocks ") => {
             // The badge ends with the partition's name, in which numbers are `#` too.
-            let is_named = |id: PartitionId| words.ends_with(&split_numbers(&focus.names().partition(id)).0);
+            let is_named = |id: PartitionId| {
+                let (name, _) = split_numbers(&focus.names().partition(id));
+                words.ends_with(&name)
+            };
             failing.iter().any(|(partition, _)| is_named(*partition))
         }
         _ => return None,

@@ -112,11 +112,13 @@ impl Evidence {
                 self.commits.insert(id, committed);
             }
         }
+        // Keep a sliding window of lags, for headlines about a trend.
         self.lags.retain(|(at_us, _)| at_us + TREND_US >= focus.now());
         self.lags.push_back((focus.now(), self.read_lags(focus)));
     }
 
-    /// Records an event of a command or a producer.
+    /// Records an event of a command or a producer. `unacknowledged` has the send time of each record that has no
+    /// result yet, and `finish_sends` removes the oldest of those.
     fn count_write(&mut self, event: &Event, focus: Focus) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == focus.topic_id();
         match event.fact {
@@ -144,9 +146,9 @@ impl Evidence {
                     .push_back(event.at);
             }
             Fact::BatchAcknowledged { partition, records, .. } if is_shown(partition) => {
-                let sent_us = self.finish_sends(partition, records);
-                self.acknowledged_send_us
-                    .extend(sent_us.map(|at_us| (partition.index, at_us)));
+                if let Some(last_sent_us) = self.finish_sends(partition, records) {
+                    self.acknowledged_send_us.insert(partition.index, last_sent_us);
+                }
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => {
                 self.has_failed_sends = true;
@@ -177,6 +179,7 @@ impl Evidence {
 
     /// Records an event of one of the shown group's consumers, which has this `role`.
     fn count_read(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
+        // Track who reads each partition, and which failed records the group has not got past.
         match event.fact {
             Fact::PositionSet { partition, .. } => _ = self.readers.insert(partition, event.node),
             Fact::AttemptFailed { partition, offset, .. } => _ = self.unfinished.insert((partition, offset)),
@@ -186,6 +189,7 @@ impl Evidence {
             _ => {}
         }
 
+        // Track progress, and what has become of poison pills and dead letters since the last action.
         let since = &mut self.since;
         match event.fact {
             Fact::RecordProcessed { partition, .. } if Some(partition.topic) == focus.topic_id() => {
@@ -200,8 +204,8 @@ impl Evidence {
             Fact::RecordSkipped { subject, sequence, .. } => {
                 since.has_skipped_pill |= since.poisoned.contains(&(subject, sequence));
             }
-            // A record is stored on when a consumer has written it to another topic. For the DLQ client, that is a
-            // redrive.
+            // `RecordStoredOn` means that a consumer has written the record to another topic. For the consumer of the
+            // DLQ, that is a redrive.
             Fact::RecordStoredOn { subject, sequence, .. } if role == ConsumerRole::DeadLetter => {
                 since.redriven.push((subject, sequence));
             }

@@ -47,7 +47,8 @@ struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    /// Checks a headline that repeats what the trace says of a command. `None` if `text` is no such headline.
+    /// Checks a headline that describes a command of the last action, optionally followed by why it did nothing.
+    /// Returns whether it is true, or `None` if `text` is no such headline.
     fn of_any_command(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let labels = Labels {
@@ -55,6 +56,7 @@ impl Facts<'_> {
             topic: focus.topic_id(),
         };
         let mut events = evidence.since.command_events.iter();
+        // Strip the page's description of the command from the headline.
         let rest = events.find_map(|event| match event.fact {
             Fact::Commanded(command) => text.strip_prefix(&command.text(|texts| texts.page, &labels)),
             _ => None,
@@ -62,8 +64,9 @@ impl Facts<'_> {
         let has_no_effect = focus.actions_without_effect() > evidence.before.without_effect;
         let is_refused = focus.refused_requests() > evidence.before.refused;
         if rest == ", but it was so already" {
-            // Each command, without the topic or group that it names, must set a value that the run had before.
-            Some(evidence.commands.iter().all(|command| self.repeats(command.split().1)))
+            // Each command must set a value that the run had before.
+            let mut commands = evidence.commands.iter().map(Command::split);
+            Some(commands.all(|(_addressee, command)| self.repeats(command)))
         } else if rest.starts_with(", but nothing changed: ") {
             Some(has_no_effect)
         } else if rest.starts_with(", but Kafka refused: ") {
@@ -88,6 +91,7 @@ impl Facts<'_> {
     fn of_command(&self, text: &str, command: &Command) -> Option<bool> {
         match command {
             Command::Distribution(KeyDistribution::Hot { .. }) => self.hot_key(text),
+            // Going back to plain keys removes the salt, which can make a key hot again.
             Command::Key(KeyRule::Subject) if text == "The salt is gone: records have their plain keys again" => {
                 Some(self.evidence.before.was_salted)
             }
@@ -104,6 +108,7 @@ impl Facts<'_> {
                 ProcessFault::Start => self.restart(text, BrokerId(*broker)),
                 _ => self.outage(text, BrokerId(*broker), *fault),
             },
+            // Clearing the rules for poison pills stands for fixing the bug.
             Command::Poison(rules) if rules.is_empty() => self.fix(text),
             Command::Poison(_) => self.pill(text),
             Command::RedeployConsumers(_) => self.retry_topics(text),
@@ -124,13 +129,15 @@ impl Facts<'_> {
         Some((dictionary.find_key(&name), words, numbers))
     }
 
-    /// Checks a headline about a hot key.
+    /// Returns whether a headline about a hot key is true, or `None` for any other text.
     fn hot_key(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
+        // `words` has `KEY` in place of the workload's first key, and `#` in place of each of the `numbers`.
         let (key, words, numbers) = self.about_key(text, None)?;
         let sent = &evidence.since.sent;
         // `sent` counts records by subject, partition, and whether their key was derived, for example by a salt.
         let sent_with_plain_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
+        // The key is hot if it has more than half of all records since the action.
         let is_hot_in = |index: u64| 2 * sent_with_plain_key(index).unwrap_or(0) > sent.values().sum();
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
@@ -164,7 +171,8 @@ impl Facts<'_> {
         partitions(self.focus).find(|id| u64::from(id.index) == index)
     }
 
-    /// Checks a headline about salting the key `only`, or else the workload's first key.
+    /// Returns whether a headline about salting is true, or `None` for any other text. The salted key is `only`, or
+    /// else the workload's first key.
     fn salt(&self, text: &str, only: Option<&String>) -> Option<bool> {
         /// A partition can only be said to catch up if its lag was above this.
         const NEGLIGIBLE_LAG: u64 = 5;
@@ -177,7 +185,8 @@ impl Facts<'_> {
         let spread = routes
             .filter(|(subject, _, is_derived)| Some(*subject) == key && *is_derived)
             .count() as u64;
-        // The lag before the salt, if the key was in that partition.
+        // The partition's lag before the salt. `None` unless the plain key went to that partition, and `None` is less
+        // than any `Some`.
         let lag_before = |index: u64| {
             let is_home = evidence.homes.get(&key?) == Some(&(index as u16));
             is_home.then(|| evidence.before.lags[index as usize])
@@ -200,12 +209,13 @@ impl Facts<'_> {
         }
     }
 
-    /// Checks a headline about scaling the group to `count` consumers.
+    /// Returns whether a headline about scaling the group to `count` consumers is true, or `None` for any other text.
     fn consumers(&self, text: &str, count: u8) -> Option<bool> {
         let focus = self.focus;
         let [before, count] = [self.evidence.before.consumers, count].map(u64::from);
         let group = focus.group_named(focus.group().name());
         let members = group.iter().flat_map(|(_, group)| group.members());
+        // The number of partitions that each member is assigned.
         let partition_counts = Vec::from_iter(members.map(|(.., partitions)| partitions.len()));
         let have_joined = partition_counts.len() as u64 == count;
         let (words, numbers) = split_numbers(text);
@@ -225,7 +235,7 @@ impl Facts<'_> {
         })
     }
 
-    /// Checks a headline about a broker that `fault` has taken down.
+    /// Returns whether a headline about a broker that `fault` has taken down is true, or `None` for any other text.
     fn outage(&self, text: &str, broker: BrokerId, fault: ProcessFault) -> Option<bool> {
         let Self { evidence, focus } = *self;
         let verb = match fault {
@@ -241,11 +251,13 @@ impl Facts<'_> {
         let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
         let state = |index: u64| image.partitions.get(&self.partition(index)?);
         let led_before = |index: u64| evidence.before.leaders.get(index as usize) == Some(&Some(broker));
+        // A broker takes a controller down with it only in combined mode.
         let has_lost_majority = evidence.before.had_majority && !has_majority(focus) && focus.setup().combined;
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
             ("" | ", so its heartbeats stop", []) => true,
             (", so writes wait until a controller notices", []) => {
+                // A write waits for the broker while that is still in the ISR.
                 let waits = |id: PartitionId| {
                     let has_sends = evidence
                         .unacknowledged
@@ -274,7 +286,7 @@ impl Facts<'_> {
         Some(is_true && !focus.is_running(broker.into()))
     }
 
-    /// Checks a headline about a broker that was started again.
+    /// Returns whether a headline about a restarted broker is true, or `None` for any other text.
     fn restart(&self, text: &str, broker: BrokerId) -> Option<bool> {
         let focus = self.focus;
         let rest = text.strip_prefix(&format!("Broker {} ", focus.names().brokers.of(broker)))?;
@@ -285,7 +297,8 @@ impl Facts<'_> {
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
             ("restarts, and serves no clients yet", []) => {
-                // The metadata can still have the registration from before the restart.
+                // The broker can look unfenced, because the metadata still has its registration from before the
+                // restart. It must then lead no partition.
                 let serves = |id| focus.replica_at(broker, id).is_some_and(Replica::is_leader);
                 let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
                 is_fenced || !hosted().any(serves)
@@ -308,8 +321,9 @@ impl Facts<'_> {
         Some(match (&*words, &numbers[..]) {
             ("A poison pill was sent: a record that always fails", []) => {
                 // This headline holds only until the pill first fails, which adds it to `poisoned`.
-                let mut commands = self.evidence.commands.iter();
-                commands.any(|command| matches!(command.split().1, Command::Send { .. })) && since.poisoned.is_empty()
+                let mut commands = self.evidence.commands.iter().map(Command::split);
+                let was_sent = commands.any(|(_addressee, command)| matches!(command, Command::Send { .. }));
+                was_sent && since.poisoned.is_empty()
             }
             ("A poison pill has failed", []) => !since.poisoned.is_empty(),
             ("A poison pill blocks P#, because it fails again and again", &[index]) => {
@@ -356,7 +370,7 @@ impl Facts<'_> {
             let backlogs = read_backlogs(focus, &evidence.counts)?;
             Some(backlogs.get(&ConsumerRole::DeadLetter).map_or(0, |dlq| dlq.waiting))
         };
-        // Without a leader or a coordinator, no single log is the truth.
+        // While a leader or a coordinator is missing, the dead letters cannot be counted, so any count is accepted.
         let dlq_holds = |count: u64| dead_letters().is_none_or(|dead| dead == count);
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {

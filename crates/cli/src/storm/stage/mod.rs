@@ -55,15 +55,17 @@ impl Session {
         Ok(session)
     }
 
-    /// Presses a button or a menu entry that the stage offers. A button must then work.
+    /// Presses a button or a menu entry that the stage offers, and then checks the headline. Fails if that is false, or
+    /// if an offered button does not work.
     fn press(&mut self, intent: Intent) -> Result<(), String> {
         let name = format!("{intent:?}");
         let is_button = matches!(intent, Intent::Try(_));
+        // Earlier actions can have the same time. Their commands are counted, to tell them from the new ones below.
         let earlier_commands = self.commands_now().len();
         let without_effect = self.playback.run().world().actions_without_effect();
         // The headline is checked against the state before the action. The copy is dropped if the action is refused.
         let mut evidence = self.evidence.clone();
-        // Two presses of one button in the same microsecond are one action.
+        // Two presses of one button in the same microsecond are one action, so the state before the first one is kept.
         let mut actions = self.playback.run().plan().actions.iter();
         let last = actions.rfind(|action| action.at_us <= self.now());
         let is_repeat = last.is_some_and(|last| {

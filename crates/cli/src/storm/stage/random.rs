@@ -55,7 +55,8 @@ fn buttons(run: &Run) -> Vec<Intent> {
     offered.map(Intent::Try).collect()
 }
 
-/// Returns the commands in the menus of the things that *Flow* and *Brokers* draw.
+/// Returns the enabled entries that act on the run, from the context menus of the views *Flow* and *Brokers* and their
+/// submenus. Of the partitions, controllers and consumers, only the first is used.
 fn menu_entries(run: &Run) -> Vec<Intent> {
     let focus = run.focus();
     let view = focus.view();
