@@ -82,7 +82,12 @@ impl BatchBuilder {
 
     /// Adds a record with the timestamp `now` if it fits; the first one always does
     /// (`MemoryRecordsBuilder.hasRoomFor`). Returns whether it was added.
+    #[inline(always)]
     pub fn try_add(&mut self, record: Record, now: Micros, dictionary: &Dictionary) -> bool {
+        // An earlier record may have a timestamp of its own. The batch then lists one for each record.
+        if self.extras.is_some() {
+            return self.try_add_with(record, (None, None), now, dictionary);
+        }
         self.try_add_sized(record, NO_HEADER_BYTES, now, dictionary)
     }
 
@@ -145,13 +150,7 @@ impl BatchBuilder {
     /// Like [`BatchBuilder::try_add_with`], but takes only the size of the headers and does not store them. Inlined,
     /// because its caller runs once per record.
     #[inline(always)]
-    pub(crate) fn try_add_sized(
-        &mut self,
-        record: Record,
-        header_bytes: u32,
-        now: Micros,
-        dictionary: &Dictionary,
-    ) -> bool {
+    fn try_add_sized(&mut self, record: Record, header_bytes: u32, now: Micros, dictionary: &Dictionary) -> bool {
         let delta_us = (now - self.base_timestamp_us).cast_signed();
         let size = self.record_size(&record, header_bytes, delta_us, dictionary);
         self.try_push(record, (size, header_bytes), now, dictionary)
@@ -240,5 +239,27 @@ impl BatchBuilder {
             extras: self.extras,
             ..Batch::empty(producer, sequence, self.base_timestamp_us)
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::SECOND;
+
+    #[test]
+    fn a_record_without_a_timestamp_behind_an_old_one_has_the_time_of_its_send() {
+        let dictionary = Dictionary::default();
+        let record = Record {
+            key: None,
+            ..Batch::sample(0, 1).records()[0]
+        };
+        let now = 60 * SECOND;
+        let mut builder = BatchBuilder::new(now, u32::MAX);
+        assert!(builder.try_add_with(record, (None, Some(0)), now, &dictionary));
+        assert!(builder.try_add(record, now, &dictionary));
+
+        let batch = builder.build(NodeId::Producer(1), 0, None);
+        assert_eq!(batch.max_timestamp(), now.cast_signed());
     }
 }

@@ -102,7 +102,7 @@ impl Accumulator {
             return None;
         };
         let before = builder.size_bytes();
-        if !builder.try_add_sized(record, NO_HEADER_BYTES, now, dictionary) {
+        if !builder.try_add(record, now, dictionary) {
             let closed = builder.clone();
             tail.state = BatchState::Closed(closed);
             return None;
