@@ -102,6 +102,14 @@ fn a_send_that_has_waited_for_a_call_still_times_out() {
 }
 
 #[test]
+fn a_record_that_is_too_large_fails_no_later_transaction() {
+    let settings = [("transaction.interval.ms", "100"), ("max.request.size", "120")];
+    let send = format!("send-to:0:anna:{}", "x".repeat(60));
+    let world = bank(&settings, &[(3 * SECOND, &send)]).play(20 * SECOND);
+    assert_eq!(group_metrics(&world, "accounts", ["failed", "processed"]), [1, 3]);
+}
+
+#[test]
 fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
     let script = [(4_500 * MS, "begin:p1"), (8 * SECOND, "commit:p1")];
     let settings = [("network.latency.ms", "5")];

@@ -188,7 +188,7 @@ impl Producer {
         let too_large = bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory;
         if too_large {
             ctx.record(Fact::RecordTooLarge { key, bytes });
-            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
+            self.fail_send_in_transaction(ErrorCode::MessageTooLarge, ctx);
         }
         too_large
     }
@@ -278,7 +278,7 @@ impl Producer {
         // The timeout is an `ApiException`, so the transaction must not commit without the record
         // (`KafkaProducer.doSend`). A record that waits behind a commit is no part of that transaction.
         if matches!(self.transaction(), Some((_, ProducerTransactionState::InTransaction))) {
-            self.fail_transaction(ErrorCode::RequestTimedOut, ctx);
+            self.fail_send_in_transaction(ErrorCode::RequestTimedOut, ctx);
         }
 
         if self.is_blocked() {
