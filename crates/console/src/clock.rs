@@ -44,8 +44,13 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
         // Java rolls days beyond the end of a month over into the next month.
         let first_of_month =
             Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
-        // After its sign, the zone has hours and optionally minutes.
-        let minutes = match numbers(zone.get(1..).unwrap_or_default()).as_deref() {
+        // After its sign, the zone has hours and optionally minutes. Kafka ignores minutes that follow no colon: see
+        // `findings/reset-to-datetime-drops-zone-minutes.sh`.
+        let mut digits = zone.get(1..).unwrap_or_default();
+        if !digits.contains(':') {
+            digits = digits.get(..2).unwrap_or(digits);
+        }
+        let minutes = match numbers(digits).as_deref() {
             _ if matches!(zone, "" | "Z") => 0,
             Some([hours]) => hours * 60,
             Some([hours, minutes]) => hours * 60 + minutes,
@@ -111,6 +116,12 @@ mod tests {
         assert_eq!(parse_date("2026-12-17T20:00:00.000+02"), Ok(START_MS));
         assert!(parse_date("2026-13-17T20:00:00.000").is_err());
         assert_eq!(date(6 * 3_600_000_000 + 1_500_000), "2026-12-18 00:00:01,500");
+    }
+
+    #[test]
+    fn the_minutes_of_a_zone_count_only_after_a_colon() {
+        assert_eq!(parse_date("2026-12-17T23:30:00.000+05:30"), Ok(START_MS));
+        assert_eq!(parse_date("2026-12-17T23:00:00.000+0530"), Ok(START_MS));
     }
 
     #[test]
