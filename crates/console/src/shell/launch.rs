@@ -166,8 +166,9 @@ fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
 /// Handles `timeout [OPTIONS] SECONDS COMMAND`. The options are ignored.
 fn timeout(rest: &[String]) -> Launch {
     let seconds = |word: &String| parse_seconds(word.trim_end_matches('s')).ok();
-    // The first word that is a duration ends the options, and the command follows it.
-    let mut words = rest.iter().enumerate();
+    let is_option_value = |at: usize| at > 0 && is_among(&rest[at - 1], "-k --kill-after -s --signal");
+    // The first other word that is a duration ends the options, and the command follows it.
+    let mut words = rest.iter().enumerate().filter(|(at, _)| !is_option_value(*at));
     match words.find_map(|(at, word)| Some((at, seconds(word)?))) {
         Some((at, time_us)) => {
             let mut program = Program::once(&quoted(&rest[at + 1..]));
