@@ -7,7 +7,7 @@ use super::hint::{Cause, Hint};
 use super::playing::RunningTest;
 use super::retry_backoff::retry_waits;
 use partitura_board::{PartId, PartKind};
-use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Restore, StreamOperation};
+use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Metric;
 use partitura_engine::sim::Focus;
@@ -227,7 +227,7 @@ fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Ca
         Some(Hint::NoCompaction.because(format!(
             "{topic} is compacted, and keeps only the last {record} of each {subject}"
         )))
-    } else if setup.application.commit == CommitStrategy::BeforeProcessing && end.has_restarted(focus.group) {
+    } else if setup.commits_before_processing() && end.has_restarted(focus.group) {
         Some(Hint::CommitAfter.because(format!("{group} commits before the work, and has crashed in it")))
     } else if setup.application.workers > 1 && setup.consumer.auto_commit && end.has_restarted(focus.group) {
         Some(Hint::CommitFinished.because(format!(

@@ -4,7 +4,7 @@
 use super::examination::fault_scenarios;
 use super::retry_backoff::retry_waits_text;
 use super::{Design, Examination};
-use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, StreamOperation};
+use partitura_engine::apps::application::{ApplicationConfig, Emit, FailurePolicy, StreamOperation};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{GroupIndex, Micros};
@@ -258,9 +258,7 @@ impl Design {
         let group = &self.setup.groups[self.writer_of(database)?];
         let gets_counts = self.gets_counts(database);
         let noun = if gets_counts { "count" } else { &self.challenge.record };
-        // The commit strategy has no effect with auto-commit, nor with an output topic, whose records are stored first.
-        let is_early = group.application.commit == CommitStrategy::BeforeProcessing && !group.consumer.auto_commit;
-        Some(if is_early && !group.application.has_output() {
+        Some(if group.commits_before_processing() {
             format!("at-most-once: I commit offsets before processing, so a crash can lose {noun}s.")
         } else if gets_counts && database.needs == DatabaseNeed::Counts {
             "at-least-once. Each count is an upsert, so the write is idempotent.".to_owned()

@@ -1,7 +1,7 @@
 //! A consumer group of the setup, with its application.
 
 use super::{List, Setup};
-use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig, Guarantee};
+use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, DownstreamConfig, Guarantee};
 use crate::base::{GroupIndex, Micros, PerGroup, TopicIndex, config};
 use crate::client::consumer::ConsumerConfig;
 use crate::wire::IsolationLevel;
@@ -61,6 +61,15 @@ impl GroupSetup {
     #[must_use]
     pub fn skips_aborted(&self, role: ConsumerRole) -> bool {
         self.reads_committed() || (role != ConsumerRole::Main && self.application.has_transactions())
+    }
+
+    /// Whether the application commits a poll before it processes it. `commit` has no effect with auto-commit, nor with
+    /// an output topic, whose records are stored first.
+    #[must_use]
+    pub fn commits_before_processing(&self) -> bool {
+        self.application.commit == CommitStrategy::BeforeProcessing
+            && !self.consumer.auto_commit
+            && !self.application.has_output()
     }
 
     /// The time that one thread of a busy consumer needs per record, with the record's share of its call.
@@ -219,5 +228,20 @@ fn with_suffix(name: &str, role: ConsumerRole) -> String {
         ConsumerRole::Main => name.to_owned(),
         ConsumerRole::Retry(tier) => format!("{name}-retry-{tier}"),
         ConsumerRole::DeadLetter => format!("{name}-dlq"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn auto_commit_overrides_a_commit_before_processing() {
+        let mut group = GroupSetup::default();
+        group.application.commit = CommitStrategy::BeforeProcessing;
+        group.consumer.auto_commit = false;
+        assert!(group.commits_before_processing());
+        group.consumer.auto_commit = true;
+        assert!(!group.commits_before_processing());
     }
 }
