@@ -228,6 +228,22 @@ mod tests {
     }
 
     #[test]
+    fn the_text_after_a_timestamp_behind_the_key_ends_the_pattern() {
+        let line = |row: u32| {
+            format!(
+                "partition={} offset={row} cart-{} (17659000000{row})\n",
+                row % 7 % 3,
+                row % 7
+            )
+        };
+        let text: String = (10..50).map(line).collect();
+        let Format::Pattern(pattern) = detect(text.as_bytes()).layout.format else {
+            panic!("the lines have no pattern");
+        };
+        assert_eq!(pattern.to_string(), r"partition=%p offset=%o %k (%T)\n");
+    }
+
+    #[test]
     fn a_broken_row_does_not_hide_the_key() {
         let text = "time,ad,clicks\n2024-01-01T00:00:00Z,ad-1,60\n2024-01-01T00:00:01Z,ad-2,lots\n2024-01-01T00:00:02Z,ad-2,20\n\
                     broken\n2024-01-01T00:00:04Z,ad-3,20\n";

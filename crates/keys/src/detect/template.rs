@@ -399,6 +399,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         .iter()
         .position(|(_, kind)| *kind == FieldKind::Partition)
         .map(numbers);
+    let mut behind = behind.to_owned();
     // Split headers and numeric metadata off the key. Another candidate is a list of numbers, or else the topic. In
     // reverse order, because one field may become several.
     for index in candidates.into_iter().rev() {
@@ -413,8 +414,9 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         };
         // The subfields replace the candidate. The first of them inherits the text in front of it.
         let (before, _) = parts.remove(index);
-        if let Some((next, _)) = parts.get_mut(index) {
-            next.insert_str(0, &behind_key);
+        match parts.get_mut(index) {
+            Some((next, _)) => next.insert_str(0, &behind_key),
+            None => behind.insert_str(0, &behind_key),
         }
         let prefixes = std::iter::once(before).chain(std::iter::repeat(String::new()));
         let subfields = prefixes
@@ -423,7 +425,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         parts.splice(index..index, subfields.collect::<Vec<_>>());
     }
     with_text_value(&mut parts, &columns[key]);
-    Pattern::from_parts(parts, behind)
+    Pattern::from_parts(parts, &behind)
 }
 
 /// Adds a text value to a pattern that ends with the key, if all keys contain the same separator.
