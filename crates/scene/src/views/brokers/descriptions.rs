@@ -100,7 +100,10 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
             counted(broker.leads.into(), "partition")
         )),
         broker.coordinates.then(|| "coordinates the group".to_owned()),
-        broker.disk_bytes_per_s.map(|_| "slow disk".to_owned()),
+        // A disk that writes nothing is full.
+        broker
+            .disk_bytes_per_s
+            .map(|rate| if rate == 0 { "disk full" } else { "slow disk" }.to_owned()),
         broker
             .heat_permille
             .map(|permille| format!("load {} of what it can write", percent_rounded(permille.into()))),

@@ -188,6 +188,13 @@ fn the_producers_say_that_they_have_stopped_at_the_record_limit() {
 }
 
 #[test]
+fn a_broker_with_a_full_disk_is_not_described_as_slow() {
+    let full = picture(&open("empty-cluster;@5=full-disk:b1", 6 * SECOND));
+    let description = &full.hotspot("broker-B1").description;
+    assert!(description.contains("disk full"), "{description}");
+}
+
+#[test]
 fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the_copies() {
     assert!(layer(&picture(&open("empty-cluster", 3 * SECOND)), "rolling").is_empty());
     let leaving = picture(&open_step("upgrade", 1, 7 * SECOND));
