@@ -5,6 +5,7 @@ use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
+use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -48,6 +49,8 @@ pub(super) struct Evidence {
 pub(super) struct Before {
     pub(super) at_us: Micros,
     pub(super) consumers: u8,
+    pub(super) rate: u32,
+    pub(super) setup: Setup,
     pub(super) leaders: Vec<Option<BrokerId>>,
     pub(super) had_majority: bool,
     pub(super) lags: Vec<u64>,
@@ -79,6 +82,8 @@ impl Evidence {
         self.before = Before {
             at_us: focus.now(),
             consumers: focus.desired_consumers(),
+            rate: focus.rate(),
+            setup: focus.setup().clone(),
             leaders: partitions(focus).map(|id| leader(focus, id)).collect(),
             had_majority: has_majority(focus),
             lags: self.read_lags(focus),

@@ -64,9 +64,7 @@ impl Facts<'_> {
         let has_no_effect = focus.actions_without_effect() > evidence.before.without_effect;
         let is_refused = focus.refused_requests() > evidence.before.refused;
         if rest == ", but it was so already" {
-            // Each command must set a value that the run had before.
-            let mut commands = evidence.commands.iter().map(Command::split);
-            Some(commands.all(|(_addressee, command)| self.repeats(command)))
+            Some(evidence.commands.iter().all(|command| self.repeats(command)))
         } else if rest.starts_with(", but nothing changed: ") {
             Some(has_no_effect)
         } else if rest.starts_with(", but Kafka refused: ") {
@@ -78,12 +76,16 @@ impl Facts<'_> {
 
     /// Whether the command sets a value that the run had before.
     fn repeats(&self, command: &Command) -> bool {
+        let before = &self.evidence.before;
+        let (addressee, command) = command.split();
         match command {
-            Command::Consumers(count) | Command::Group { consumers: count, .. } => {
-                *count == self.evidence.before.consumers
-            }
-            Command::Key(KeyRule::Subject) => !self.evidence.before.was_salted,
-            _ => Setting::all().any(|setting| setting.value_of(command).is_some()),
+            Command::Consumers(count) | Command::Group { consumers: count, .. } => *count == before.consumers,
+            Command::Key(KeyRule::Subject) => !before.was_salted,
+            Command::Rate(rate) => *rate == before.rate,
+            _ => Setting::of_command(command).is_some_and(|(setting, value)| {
+                let index = before.setup.addressee(setting.scope(), addressee);
+                setting.read_of(index, &before.setup) == value
+            }),
         }
     }
 
