@@ -132,6 +132,7 @@ impl Flights {
             // The name is identified by its record and not by the tile, so it is animated from a stored tile to one
             // that travels.
             if tile.callout.is_some() {
+                // On a stored tile, the route is a single point, and the name is placed like any shape of the layout.
                 let placement = if transit.route.length() > 0.0 {
                     Placement::Route(transit)
                 } else {

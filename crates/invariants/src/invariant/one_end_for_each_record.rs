@@ -114,7 +114,7 @@ impl Rule {
     /// Follows the position of a consumer that finishes records in order, and checks each record that it finishes.
     /// `next` has the offset that it must finish next. When the position is set, the consumer may still finish what it
     /// polled before, which `in_hand` follows until the next poll.
-    fn note(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
+    fn check_in_order(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         match fact {
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
                 if let Some(before) = self.next.insert((node, partition), offset) {
@@ -169,9 +169,9 @@ impl Rule {
         Ok(())
     }
 
-    /// Like [`Rule::note`], but for a consumer that finishes records in any order: checks that no record is finished
+    /// Like [`Rule::check_in_order`], but for a consumer that finishes records in any order: checks that no record is finished
     /// more often than it was fetched.
-    fn count(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
+    fn check_in_any_order(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         let (partition, offset) = match fact {
             Fact::ConsumerStarted => {
                 self.unfinished.retain(|(of, ..), _| *of != node);
@@ -227,7 +227,7 @@ impl Rule {
     }
 
     /// Checks that a record which is reported as stored in a retry topic or the DLQ is there.
-    fn check_stored(context: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
+    fn check_forwarded_is_stored(context: &CheckContext, event: EventId, fact: Fact) -> Result<(), InvariantError> {
         let Fact::RecordStoredOn {
             partition,
             offset,
@@ -268,20 +268,21 @@ impl Invariant for Rule {
                 .processes
                 .entry(event.node)
                 .or_insert_with(|| app.map(Process::of).unwrap_or_default());
-            // Such an application does not go back to the record, or only with an abort, which sets its position.
+            // A failed write to a retry topic usually makes the record due again. Not in an application that ignores
+            // the failure, nor in one that aborts its transaction: that goes back with an event of its own.
             if matches!(event.fact, Fact::ForwardFailed { .. }) && process.ignores_failed_forward {
                 continue;
             }
-            let noted = if process.finishes_in_any_order {
-                self.count(event.node, event.fact)
+            let checked = if process.finishes_in_any_order {
+                self.check_in_any_order(event.node, event.fact)
             } else {
-                self.note(event.node, event.fact)
+                self.check_in_order(event.node, event.fact)
             };
-            noted.map_err(|(partition, message)| {
+            checked.map_err(|(partition, message)| {
                 let name = context.name_of(partition);
                 InvariantError::at(event.id, format!("{message} of {name}"))
             })?;
-            Self::check_stored(context, event.id, event.fact)?;
+            Self::check_forwarded_is_stored(context, event.id, event.fact)?;
         }
         Ok(())
     }
@@ -345,7 +346,7 @@ mod tests {
             };
             let mut rule = Rule::default();
             let facts = [truncated(5), polled, truncated(to), seek, polled, skipped];
-            facts.into_iter().all(|fact| rule.note(node, fact).is_ok())
+            facts.into_iter().all(|fact| rule.check_in_order(node, fact).is_ok())
         };
 
         let paused = Fact::PartitionPaused {
@@ -380,8 +381,8 @@ mod tests {
             records: 2,
         };
         let mut rule = Rule::default();
-        let results =
-            [fetched, skipped(6), skipped(5), skipped(5), skipped(7)].map(|fact| rule.count(node, fact).is_ok());
+        let results = [fetched, skipped(6), skipped(5), skipped(5), skipped(7)]
+            .map(|fact| rule.check_in_any_order(node, fact).is_ok());
         assert_eq!(results, [true, true, true, false, false]);
     }
 

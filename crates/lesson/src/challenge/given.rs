@@ -193,8 +193,8 @@ impl Challenge {
             if application.stream.has_counts() {
                 application.stream.window_us = self.window_us();
             }
-            // Kafka Streams cannot replay the input of a count. A replay would also hide the double counting after a
-            // crash.
+            // A step that counts and writes its counts stands for Kafka Streams, which restores from an internal
+            // changelog. Replaying the input would rebuild exact counts, and so let a design without exactly-once pass.
             let is_replayed = application.stream.restore == Restore::Replay;
             if application.stream.operation == StreamOperation::Count && application.has_output() && is_replayed {
                 application.stream.restore = Restore::Internal;

@@ -69,6 +69,7 @@ impl Controller {
             return Err(FeatureRefusal::Unsupported(node, version));
         }
 
+        // Only `kraft.version` depends on who looks: Kafka 3.9 reads it from the metadata log, and later versions do not.
         let current = self.features().seen_by(self.version(), feature);
         let is_upgrade = update.kind == UpgradeType::Upgrade;
         if level < current && is_upgrade {

@@ -53,8 +53,8 @@ pub(super) fn lines<'j>(store: Option<&StateStore>, state: LineKind, processed: 
     for (journey, has_arrived) in processed.iter().copied() {
         let Some(kind) = kind_of(journey) else { continue };
         let (key, _) = journey.id;
-        // A table row or a counted record has changed the store. Take that back until it arrives, unless an earlier row
-        // of its key is already shown.
+        // A record of the table (`is_row`) or a counted record has changed the store. Take that back until it arrives.
+        // A row's `count` is 1, and 0 hides it. It stays visible if an earlier row of its key has arrived.
         if journey.is_row || kind == LineKind::Count {
             match lines.get_mut(&(kind, key)) {
                 Some(line) if has_arrived && journey.is_row => line.row = Some(journey),

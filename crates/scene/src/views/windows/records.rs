@@ -66,7 +66,7 @@ impl WindowRecords<'_> {
     }
 
     /// The point above the bucket at the timestamp of the record.
-    fn mouth(&self, record: &Arrival) -> Point {
+    fn above_bucket(&self, record: &Arrival) -> Point {
         let rect = self.bucket.rect;
         let margin = 0.6 * self.large();
         let x = self.axis.x(record.timestamp).min(rect.right() - margin);
@@ -76,7 +76,7 @@ impl WindowRecords<'_> {
     /// Returns the path of a record: from the clock back to its timestamp, and from there down to `end`.
     fn way(&self, record: &Arrival, end: Point) -> Vec<Point> {
         let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.top + 0.2 * self.large());
-        let mouth = self.mouth(record);
+        let mouth = self.above_bucket(record);
         let turn = Point::new(mouth.x, start.y);
         // A quadratic Bézier curve, with `turn` as its control point.
         let bend = (0..=8).map(|step| f64::from(step) / 8.0);
@@ -111,7 +111,8 @@ impl WindowRecords<'_> {
         let mut resting = Vec::new();
         let mut shapes = Vec::new();
         let mut travellers = Vec::new();
-        // `progress` goes from 0 at the clock to 1 in the bucket.
+        // A record flies from the present time on the axis (`progress` 0) into the bucket (1). Its tile is drawn where it
+        // is now. `along` names only its origin, so that a new tile moves in from there instead of fading in.
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
@@ -121,7 +122,7 @@ impl WindowRecords<'_> {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(subject));
                 shapes.push(ink.stroke(3.0).path(trail(&route, progress)));
                 if progress == 1.0 {
-                    shapes.extend(tick_symbol(self.mouth(record), 0.45 * side));
+                    shapes.extend(tick_symbol(self.above_bucket(record), 0.45 * side));
                 }
                 // A record can be counted in several rows, so the row tells its tiles apart.
                 let tile = sheet.tile(
@@ -194,7 +195,7 @@ impl WindowRecords<'_> {
             if progress == 1.0 && is_last {
                 // With a trail, the cross is where the record has hit the lid.
                 let above = Point::new(x, (resting_place.y - 1.25 * side).max(rect.y));
-                let centre = if has_trail { self.mouth(record) } else { above };
+                let centre = if has_trail { self.above_bucket(record) } else { above };
                 shapes.extend(cross_symbol(centre, 0.45 * side, ink));
             }
 

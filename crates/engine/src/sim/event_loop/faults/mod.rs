@@ -158,11 +158,12 @@ impl World {
             self.enter(node, ProcessState::Stopped);
             let pending_start = self.processes.of_mut(node).and_then(|it| it.pending_start.take());
             if let Some(cause) = pending_start {
-                // Only a consumer has a pending start, but the last node to exit may be its relay, which has its
-                // number.
+                // Only a consumer has a pending start. The last node to exit may be the producer in its process (its
+                // relay), which has the same number.
                 self.start_again(NodeId::Consumer(node.number()), cause);
             }
         } else {
+            // `stop` acts on the process, and asks the first of its remaining nodes to shut down.
             self.stop(node, stopped);
         }
         self.finish_removals();
