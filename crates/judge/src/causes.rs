@@ -11,7 +11,6 @@ use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Metric;
 use partitura_engine::sim::Focus;
-use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::challenge::{DatabaseNeed, ViolationKind};
 
 /// Determines the cause of a violation from the state at the end of the run. Returns `None` if the records are only
@@ -92,7 +91,7 @@ fn of_repeats(path: &DeliveryPath) -> Cause {
         ),
     };
     let reads_aborted = |group: &&Focus| {
-        let reads_uncommitted = group.group().consumer.isolation == IsolationLevel::ReadUncommitted;
+        let reads_uncommitted = !group.group().reads_committed();
         let mut writers = setup.writers_of(group.topic);
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
         reads_uncommitted && has_transactions && read(**group, Metric::TRANSACTIONS_ABORTED) > 0
