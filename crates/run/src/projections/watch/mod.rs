@@ -17,7 +17,7 @@ use partitura_engine::base::{BrokerId, GroupIndex, Micros, NodeId, NodeSet, Part
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact};
-use partitura_engine::wire::{IsolationLevel, QuorumRole};
+use partitura_engine::wire::QuorumRole;
 use refusals::Refusals;
 use sends::Sends;
 use std::collections::BTreeSet;
@@ -335,7 +335,7 @@ fn usual_read_us(world: &World, group: GroupIndex) -> Micros {
         0
     };
     // With `read_committed`, a record can be read only once its transaction has ended.
-    let commit_us = if consumer.isolation == IsolationLevel::ReadCommitted {
+    let commit_us = if world.setup().groups[group].reads_committed() {
         let topics = world.setup().topics.iter();
         topics
             .map(|topic| topic.producer.transaction_interval_us)

@@ -9,7 +9,6 @@ use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
-use partitura_engine::wire::IsolationLevel;
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 
@@ -88,7 +87,7 @@ impl GroupReadProgress {
         let start = focus.lag_start(&group.id, id, partition.committed);
         let position = owned.map_or(start, |owned| owned.processed.max(start));
 
-        let is_read_committed = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+        let is_read_committed = focus.group().reads_committed();
         // Both predicates take the index of a column. A skipped record is one that the failure policy has given up.
         let is_skipped = |index: &usize| match strip.columns[*index].content {
             ColumnContent::Record { id: record, .. } => focus.has_skipped(record),

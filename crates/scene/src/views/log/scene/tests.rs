@@ -178,6 +178,17 @@ fn the_two_isolation_levels_get_different_records() {
 }
 
 #[test]
+fn exactly_once_kafka_streams_gets_no_aborted_record() {
+    let mut plan = Plan::new(scenario("topic-to-topic"));
+    plan.set(Setting::STREAM_OPERATION.of("dashboard"), "count").unwrap();
+    plan.set(Setting::PROCESSING_GUARANTEE.of("dashboard"), "exactly_once_v2")
+        .unwrap();
+    let scene = at(&mut Run::open(plan).unwrap(), 22_000, None);
+    let dashboard = &scene.topics[1].replicas[0].readers[1];
+    assert_eq!((dashboard.level, &dashboard.got[..]), ("read_committed", &[0, 4][..]));
+}
+
+#[test]
 fn an_application_and_its_transactional_id_are_one_writer() {
     let mut run = run("topic-to-topic", &[]);
     run.advance_to(20_000_000, || true);
