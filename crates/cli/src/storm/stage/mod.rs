@@ -65,7 +65,7 @@ impl Session {
         let without_effect = self.playback.run().world().actions_without_effect();
         // The headline is checked against the state before the action. The copy is dropped if the action is refused.
         let mut evidence = self.evidence.clone();
-        // Two presses of one button in the same microsecond are one action, so the state before the first one is kept.
+        // Two presses of one button in the same microsecond are one action, so the first one's evidence is kept.
         let mut actions = self.playback.run().plan().actions.iter();
         let last = actions.rfind(|action| action.at_us <= self.now());
         let is_repeat = last.is_some_and(|last| {
@@ -85,7 +85,12 @@ impl Session {
             return Err(self.located(&format!("{name} is offered, but does not work ({outcome:?}, {why:?})")));
         }
         if !is_refused {
-            evidence.commands = self.commands_now().split_off(earlier_commands);
+            if !is_repeat {
+                evidence.commands.clear();
+            }
+            evidence
+                .commands
+                .extend(self.commands_now().split_off(earlier_commands));
             evidence.catch_up(run.focus());
             self.evidence = evidence;
         }

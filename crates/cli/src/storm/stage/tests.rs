@@ -124,6 +124,16 @@ fn a_second_crash_ends_the_majority() {
 }
 
 #[test]
+fn a_double_press_is_one_action_with_the_commands_of_both() {
+    // Broker 3 is too old for the metadata log, and ends at once. So the second press starts only that one.
+    let link = "v1;scenario=upgrade;step=7;@106=hold-script";
+    let mut session = Session::open(link, 107 * SECOND).unwrap();
+    session.press(Intent::Try(RestartBroker)).unwrap();
+    session.press(Intent::Try(RestartBroker)).unwrap();
+    assert_eq!(session.line().text, "Broker 2 restarts, and serves no clients yet");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (
