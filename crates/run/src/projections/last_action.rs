@@ -44,9 +44,18 @@ pub struct BeforeAction {
     /// Whether the keys had a salt.
     pub was_salted: bool,
     /// The partition that was behind because the action's key alone was too much for its consumer.
-    pub hot_partition: Option<u16>,
+    pub hot_partition: Option<HotPartition>,
     /// The offset of the failing record in each blocked partition.
     blocked: ShortMap<u16, Offset>,
+}
+
+/// A partition whose consumer one key overloads.
+#[derive(Debug, Clone, Copy)]
+pub struct HotPartition {
+    /// The partition's number.
+    pub index: u16,
+    /// The number of its records that the group has not processed.
+    pub unprocessed: u64,
 }
 
 /// What has happened to the shown topic and group since an action.
@@ -173,12 +182,18 @@ impl BeforeAction {
             let is_of_key = route.subject == key && route.key == RouteKey::Own;
             is_of_key && is_behind(route.partition) && overloads_owner(focus, route.partition, route.per_s)
         });
+        let hot_partition = hot.and_then(|route| {
+            Some(HotPartition {
+                index: route.partition,
+                unprocessed: focus.view().partitions.get(usize::from(route.partition))?.unprocessed,
+            })
+        });
         Self {
             consumers: focus.desired_consumers(),
             leaders: partitions.map(|(_, state)| state.leader).collect(),
             had_majority: focus.controllers_have_majority(),
             was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
-            hot_partition: hot.map(|route| route.partition),
+            hot_partition,
             blocked: blocking.map(|record| (record.partition.index, record.offset)).collect(),
         }
     }

@@ -134,6 +134,15 @@ fn a_double_press_is_one_action_with_the_commands_of_both() {
 }
 
 #[test]
+fn a_lag_that_has_not_fallen_since_the_salt_has_not_caught_up() {
+    let link = "v1;scenario=kafka-or-rabbitmq;step=3;@32.2=hold-script;@32.2=consumers:4;@33.2=cut:b1:b3;\
+        @33.2=rate:5;@33.2=keys:hot:80;@35.2=key:salt:6:pdf.job";
+    let mut session = Session::open(link, 35_700_000).unwrap();
+    session.watch(SECOND / 2).unwrap();
+    assert_eq!(session.line().text, "The salt spreads pdf.job over 3 partitions");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

@@ -3,7 +3,7 @@
 use super::{Aftermath, Claim};
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
 use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
-use partitura_run::projections::last_action::overloads_owner;
+use partitura_run::projections::last_action::{HotPartition, overloads_owner};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 
 /// With fewer records than these, a majority can be chance.
@@ -110,7 +110,7 @@ impl KeyClaim {
             .action
             .before
             .hot_partition
-            .map(|index| (index, recovery(after, index)));
+            .map(|hot| (hot.index, recovery(after, hot)));
         Self::new(after, KeyState::Spread { partitions, hot })
     }
 }
@@ -131,12 +131,14 @@ fn is_held_up(after: &Aftermath, partition: u16) -> bool {
     })
 }
 
-fn recovery(after: &Aftermath, partition: u16) -> Recovery {
+fn recovery(after: &Aftermath, before: HotPartition) -> Recovery {
+    let partition = before.index;
     let view = after.focus.view();
     let row = view.partitions.get(usize::from(partition));
     // The trend is that of all partitions of its consumer, which may be working on another one.
     let shrinks = row.is_some_and(|row| row.out_per_s > row.in_per_s);
-    if row.is_some_and(|row| row.unprocessed < CAUGHT_UP) {
+    // A lag that was small from the start says nothing about the salt until it has fallen.
+    if row.is_some_and(|row| row.unprocessed < CAUGHT_UP.min(before.unprocessed)) {
         Recovery::CaughtUp
     } else if shrinks && after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
         Recovery::CatchesUp
