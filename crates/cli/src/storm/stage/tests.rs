@@ -143,6 +143,15 @@ fn a_lag_that_has_not_fallen_since_the_salt_has_not_caught_up() {
 }
 
 #[test]
+fn writes_to_a_deposed_leader_do_not_wait_for_a_controller() {
+    // A heartbeat that the cut has delayed unfences broker 1 after its pause.
+    let link = format!("{FREE_MODE};@4.2=cut:b1:b2;@19.2=heal;@19.2=pause:b1");
+    let mut session = Session::open(&link, 19_200_000).unwrap();
+    session.watch(SECOND).unwrap();
+    assert_eq!(session.line().text, "Broker 1 is paused, so its heartbeats stop");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

@@ -90,8 +90,13 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
 
     // The controller notices an outage only when it fences the broker.
     if view.brokers.iter().any(|one| one.id == broker && one.unfenced) {
+        // Producers with old metadata can also wait for a deposed leader. Fencing that one does not help them.
+        let is_in_isr = |index: &u16| {
+            let row = view.partitions.get(usize::from(*index));
+            row.is_some_and(|row| row.isr.contains(&broker))
+        };
         let mut stuck = after.symptoms.iter().filter(|one| one.kind == SymptomKind::RecordsWait);
-        let waits_for_it = stuck.any(|one| one.nodes.contains(&broker.into()));
+        let waits_for_it = stuck.any(|one| one.nodes.contains(&broker.into()) && one.partitions.iter().any(is_in_isr));
         return if waits_for_it {
             Consequence::WritesWait
         } else {
