@@ -110,6 +110,18 @@ fn a_record_that_is_too_large_fails_no_later_transaction() {
 }
 
 #[test]
+fn a_send_that_is_not_authorized_fails_no_later_transaction() {
+    let settings = [("transaction.interval.ms", "100"), ("security.protocol", "SASL_SSL")];
+    let actions = [
+        (MS, "remove-acl:events-producer:operation=Write,topic=events"),
+        (3 * SECOND, "send-to:0:anna:refused"),
+        (4 * SECOND, "add-acl:events-producer:operation=Write,topic=events"),
+    ];
+    let world = bank(&settings, &actions).play(20 * SECOND);
+    assert_eq!(group_metrics(&world, "accounts", ["failed", "processed"]), [1, 3]);
+}
+
+#[test]
 fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
     let script = [(4_500 * MS, "begin:p1"), (8 * SECOND, "commit:p1")];
     let settings = [("network.latency.ms", "5")];

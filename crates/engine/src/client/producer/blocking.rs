@@ -188,7 +188,8 @@ impl Producer {
         let too_large = bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory;
         if too_large {
             ctx.record(Fact::RecordTooLarge { key, bytes });
-            self.fail_send_in_transaction(ErrorCode::MessageTooLarge, ctx);
+            self.on_send_failed(ctx);
+            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
         }
         too_large
     }
@@ -266,11 +267,7 @@ impl Producer {
             return;
         };
 
-        // A record that is forwarded for the consumer in this process has a token, and that consumer is told.
-        match pending.relay_token {
-            Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
-            None => ctx.never_sent(pending.record.subject, pending.record.sequence),
-        }
+        self.give_up(pending, ErrorCode::RequestTimedOut, ctx);
         let failed_records = 1;
         self.call_back_failed(failed_records, ErrorCode::RequestTimedOut);
         ctx.set_cause(self.blocked.event);
@@ -278,7 +275,7 @@ impl Producer {
         // The timeout is an `ApiException`, so the transaction must not commit without the record
         // (`KafkaProducer.doSend`). A record that waits behind a commit is no part of that transaction.
         if matches!(self.transaction(), Some((_, ProducerTransactionState::InTransaction))) {
-            self.fail_send_in_transaction(ErrorCode::RequestTimedOut, ctx);
+            self.fail_transaction(ErrorCode::RequestTimedOut, ctx);
         }
 
         if self.is_blocked() {
@@ -307,11 +304,7 @@ impl Producer {
             self.blocked.records.pop_front();
             failed += 1;
             ctx.record(fact);
-            // A record with a token is forwarded for the consumer in this process, which must be told.
-            match pending.relay_token {
-                Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(error)), ctx),
-                None => ctx.never_sent(pending.record.subject, pending.record.sequence),
-            }
+            self.give_up(pending, error, ctx);
         }
         if failed == 0 {
             return;
@@ -324,6 +317,18 @@ impl Producer {
         } else {
             self.blocked.timer += 1; // Cancels the last `max.block.ms` timer.
             self.unblock(caller, ctx);
+        }
+    }
+
+    /// Tells the application that a blocked `send()` has failed with `error`.
+    fn give_up(&mut self, pending: PendingSend, error: ErrorCode, ctx: &mut Ctx) {
+        match pending.relay_token {
+            // The record is forwarded for the consumer in this process, which also ends the transactions.
+            Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(error)), ctx),
+            None => {
+                ctx.never_sent(pending.record.subject, pending.record.sequence);
+                self.on_send_failed(ctx);
+            }
         }
     }
 

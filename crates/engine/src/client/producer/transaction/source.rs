@@ -2,7 +2,6 @@
 //! of each, and begins the next one at once. With an interval of 0, the user makes the calls.
 
 use super::State;
-use crate::base::ErrorCode;
 use crate::client::producer::{Caller, Producer};
 use crate::local_call::{ProducerCall, ThrownException};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
@@ -56,14 +55,13 @@ impl Producer {
         }
     }
 
-    /// Handles a `send()` that has failed before its record got into a batch.
-    pub(in crate::client::producer) fn fail_send_in_transaction(&mut self, error: ErrorCode, ctx: &mut Ctx) {
+    /// Schedules the end of the transaction after a `send()` that has failed before its record got into a batch.
+    pub(in crate::client::producer) fn on_send_failed(&mut self, ctx: &mut Ctx) {
         // The application learns of the failure from its commit. Without one, the transaction would stay open and
         // fail the next record, too.
         if matches!(self.transaction(), Some((_, State::InTransaction))) {
             self.on_sent_in_transaction(ctx);
         }
-        self.fail_transaction(error, ctx);
     }
 
     pub(in crate::client::producer) fn on_commit_timer(&mut self, ctx: &mut Ctx) {
