@@ -1,7 +1,6 @@
 //! Tests that the docs and the comments name only files that exist, and that every test file is run.
 
 use crate::files;
-use crate::run::enter_project;
 use std::fs;
 use std::path::Path;
 
@@ -18,7 +17,6 @@ const FOLDERS: [&str; 7] = [
 
 /// Returns the path and text of each project file that matches one of the git `patterns`.
 fn files(patterns: &[&str]) -> Vec<(String, String)> {
-    enter_project().unwrap();
     let with_text = |path: String| {
         let text = fs::read_to_string(&path).unwrap();
         (path, text)

@@ -1,12 +1,14 @@
 //! The files of the project, as git knows them.
 
 use crate::Outcome;
-use crate::run::read;
+use crate::run::{enter_project, read};
 use std::path::Path;
 use std::process::Command;
 
 /// Lists the files that match one of the git `patterns`. Includes untracked files, but not ignored or deleted ones.
 pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
+    // A test starts in its crate's folder, where git would list only that crate's files.
+    enter_project()?;
     let mut git = Command::new("git");
     git.args(["ls-files", "--cached", "--others", "--exclude-standard"]);
     let list = read(git.args(patterns)).ok_or("The files are listed by git, which is missing, or this is no clone.")?;

@@ -132,7 +132,6 @@ mod tests {
 
     #[test]
     fn the_modules_of_the_large_crates_have_no_cycles() {
-        crate::run::enter_project().unwrap();
         for folder in ["crates/engine/src", "crates/run/src", "crates/scene/src", "src"] {
             let modules = Modules::read(folder).unwrap();
             assert!(modules.uses.len() > 10, "{folder}");
@@ -142,7 +141,6 @@ mod tests {
 
     #[test]
     fn no_view_uses_another() {
-        crate::run::enter_project().unwrap();
         let modules = Modules::read("crates/scene/src").unwrap();
         let is_view = |module: &&String| module.starts_with("views::") && *module != "views::table";
         let views: Vec<&String> = modules.uses.keys().filter(is_view).collect();
@@ -160,7 +158,6 @@ mod tests {
     /// The crate `partitura_component` says why.
     #[test]
     fn no_component_of_the_app_can_be_empty() {
-        crate::run::enter_project().unwrap();
         let may_be_empty = |code: &str| {
             let is_plain = code.contains("#[component") || code.contains("function_component");
             let views = code.split("fn view(&self, ctx: &Context<Self>)").skip(1);
