@@ -131,7 +131,7 @@ fn the_readme_lists_every_action_event_metric_setting_and_partitioner() {
         .iter()
         .fold(on_file.clone(), |text, (name, table)| with_table(&text, name, table));
     if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
-        fs::write(path, &written).unwrap();
+        return fs::write(path, &written).unwrap();
     }
     assert!(
         on_file == written,

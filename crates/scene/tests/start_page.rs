@@ -127,7 +127,7 @@ fn the_start_page_has_every_question_and_the_picture() {
         .iter()
         .fold(on_file.clone(), |page, (name, part)| with_part(&page, name, part));
     if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
-        fs::write(PAGE, &written).unwrap();
+        return fs::write(PAGE, &written).unwrap();
     }
     assert!(
         on_file == written,
