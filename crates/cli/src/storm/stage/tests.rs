@@ -152,6 +152,11 @@ fn writes_to_a_deposed_leader_do_not_wait_for_a_controller() {
 }
 
 #[test]
+fn a_restarted_broker_may_have_missed_a_batch_without_records() {
+    play(971_981).unwrap();
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

@@ -232,7 +232,8 @@ fn has_missed_records(after: &Aftermath, partition: &PartitionView, broker: Brok
         return false;
     };
     let next = leader.entries_from(log_of(broker).map_or(0, Log::end)).next();
-    next.is_some_and(|entry| entry.batch.sent_us(0) < after.action.at_us)
+    // The batch may have no records: it can be a transaction's marker, or compaction has emptied it.
+    next.is_some_and(|entry| entry.batch.base_timestamp_us < after.action.at_us)
 }
 
 impl Claim for RestartClaim {
