@@ -157,6 +157,17 @@ fn a_restarted_broker_may_have_missed_a_batch_without_records() {
 }
 
 #[test]
+fn a_lag_that_retention_has_deleted_has_not_caught_up() {
+    let link = "v1;scenario=alerts;step=6;@480=rate:220;@480=keys:hot:80;@480=redeploy-consumers:processing.ms=8;\
+        @481=send:pill:poison%20pill;@481=poison:key:pill;@483=redeploy-consumers:failure.policy=seek-back;\
+        @484=cut:b3:p,c,s;@484.2=key:salt:6:anna";
+    let mut session = Session::open(link, 493_700_000).unwrap();
+    session.watch(SECOND / 2).unwrap();
+    assert!(session.playback.run().focus().view().partitions[1].deleted_ahead > 0);
+    assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

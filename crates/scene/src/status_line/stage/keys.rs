@@ -138,7 +138,12 @@ fn recovery(after: &Aftermath, before: HotPartition) -> Recovery {
     // The trend is that of all partitions of its consumer, which may be working on another one.
     let shrinks = row.is_some_and(|row| row.out_per_s > row.in_per_s);
     // A lag that was small from the start says nothing about the salt until it has fallen.
-    if row.is_some_and(|row| row.unprocessed < CAUGHT_UP.min(before.unprocessed)) {
+    let is_small = row.is_some_and(|row| row.unprocessed < CAUGHT_UP.min(before.unprocessed));
+    // Retention also takes a lag away, by deleting the records.
+    let is_deleted = row.is_some_and(|row| row.deleted_ahead > 0);
+    if is_deleted {
+        Recovery::NotYet
+    } else if is_small {
         Recovery::CaughtUp
     } else if shrinks && after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
         Recovery::CatchesUp
