@@ -168,6 +168,16 @@ fn a_lag_that_retention_has_deleted_has_not_caught_up() {
 }
 
 #[test]
+fn a_partition_that_its_owner_gets_back_does_not_fall_behind() {
+    // P0 has no leader, so nothing arrives. Its consumer rejoins at 72 s, and goes back to the committed offset.
+    let link = "v1;scenario=slow-not-dead;step=3;@48.1=hold-script;@48.1=slow-disk:b1:2800;@49.1=crash:b1;\
+        @49.1=rate:176;@49.1=keys:hot:80;@64.1=crash:b2";
+    let mut session = Session::open(link, 71_100_000).unwrap();
+    session.watch(4 * SECOND).unwrap();
+    assert_eq!(session.line().badges[1].label, "P1 falls behind");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

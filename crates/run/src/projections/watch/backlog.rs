@@ -46,6 +46,8 @@ pub(super) struct Backlog {
     pub(super) position: Offset,
     /// The number of the consumer that last read the partition.
     pub(super) consumer: u8,
+    /// Whether the partition has been assigned again, and its owner may still go back to the committed offset.
+    pub(super) is_reassigned: bool,
     /// The longest delay that the settings can add before a record reaches the application.
     usual_us: Micros,
     /// Samples of the high watermark and the number of unprocessed records, newest first. `None` before the first
@@ -72,6 +74,7 @@ impl Backlog {
             group,
             position: 0,
             consumer: 0,
+            is_reassigned: false,
             usual_us,
             samples: None,
             kept_up_us: now_us,
@@ -88,9 +91,10 @@ impl Backlog {
 
     /// Records the current position of the consumer that reads the partition.
     pub(super) fn read(&mut self, consumer: u8, position: Offset, high_watermark: Offset) {
-        // A new owner starts at the committed offset, and repeats some records. They are added to all earlier samples,
-        // so that this step back does not look like a growing lag.
-        if consumer != self.consumer {
+        // A new owner starts at the committed offset, and repeats some records. So does one that has lost the partition
+        // and got it back. They are added to all earlier samples, so that this step does not look like a growing lag.
+        if consumer != self.consumer || (self.is_reassigned && position < self.position) {
+            self.is_reassigned = false;
             let repeated = self.position.saturating_sub(position);
             self.samples
                 .iter_mut()

@@ -82,6 +82,13 @@ impl SymptomWatch {
             Fact::HighWatermarkMoved { partition, .. } | Fact::BecameLeader { partition, .. } => {
                 self.at(partition).high_watermark.absorb(event, world);
             }
+            Fact::PartitionAssigned { partition, .. } => {
+                let group = world.application_of(event.node);
+                let mut backlogs = self.at(partition).backlogs.iter_mut();
+                if let Some(backlog) = backlogs.find(|backlog| Some(backlog.group) == group) {
+                    backlog.is_reassigned = true;
+                }
+            }
             Fact::Throttled { client, throttle_ms } => {
                 let until_us = event.at + Micros::from(throttle_ms) * 1_000 + THROTTLED_US;
                 self.throttled_until_us.insert(client, until_us);
