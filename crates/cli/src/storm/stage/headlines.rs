@@ -81,6 +81,8 @@ impl Facts<'_> {
         match command {
             Command::Consumers(count) | Command::Group { consumers: count, .. } => *count == before.consumers,
             Command::Key(KeyRule::Subject) => !before.was_salted,
+            // The first action in a lesson comes with this command, which sets no value.
+            Command::HoldScript => true,
             Command::Rate(rate) => *rate == before.rate,
             _ => Setting::of_command(command).is_some_and(|(setting, value)| {
                 let index = before.setup.addressee(setting.scope(), addressee);
