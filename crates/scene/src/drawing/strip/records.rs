@@ -13,6 +13,8 @@ use tiny_sort::stable::sort;
 
 /// The most named records that dock at the left edge of a strip.
 const MAX_DOCKED: usize = 2;
+/// The most markers that the search for a log's last record passes. The limit keeps a frame fast.
+const MAX_TRAILING_MARKERS: usize = 16;
 
 /// A record at its offset in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -123,6 +125,12 @@ impl<'a> LogPicture<'a> {
         self.end > 0 && self.log.records() > 0 && !self.strip.shows(self.end - 1)
     }
 
+    /// Returns the newest record. In a log with transactions, markers follow it.
+    fn last_record(&self) -> Option<StoredRecord> {
+        let mut newest = (0..self.end).rev().take(MAX_TRAILING_MARKERS + 1);
+        newest.find_map(|offset| self.record_at(offset))
+    }
+
     fn record_at(&self, strip_offset: Offset) -> Option<StoredRecord> {
         let record = StoredRecord::at(self.log, (self.own_offset)(strip_offset)?)?;
         Some(StoredRecord { strip_offset, ..record })
@@ -154,8 +162,8 @@ impl Sheet<'_> {
         // If all records have scrolled out of view, the last one stays at the left edge, so that the log does not look
         // empty. With `shows_last`, it also keeps a full cell on a band, so that it can be clicked.
         let has_last = picture.is_out_of_view() || (picture.shows_last && !strip.has_cells());
-        let last_offset = if has_last { picture.end.checked_sub(1) } else { None };
-        let last = last_offset.and_then(|offset| picture.record_at(offset)).map(|record| {
+        let last = if has_last { picture.last_record() } else { None };
+        let last = last.map(|record| {
             let tile = self.stored_tile(picture, &record, strip.cell(record.strip_offset));
             if picture.shows_last && !tile.is_named() {
                 self.note_stored(&tile, record);
