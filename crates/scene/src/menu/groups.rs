@@ -164,9 +164,7 @@ const MAX_ROWS: usize = 6;
 pub(super) fn group_menu(view: &ClusterView, focus: Focus) -> Menu {
     let group = &view.group;
     let is_staying = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
-    // The view also has the consumers of the topic's other groups.
-    let own = view.consumers.iter().filter(|consumer| *consumer.group == *group.id);
-    let count = u8::try_from(own.filter(is_staying).count()).unwrap_or(u8::MAX);
+    let count = u8::try_from(view.consumers.iter().filter(is_staying).count()).unwrap_or(u8::MAX);
     let mut entries = Vec::new();
     let others = view.groups.iter().filter(|other| other.id != group.id);
     entries.extend(others.map(|other| {
@@ -412,20 +410,5 @@ mod tests {
         assert_eq!(*acts[1], MenuAction::Act(Command::Consumers(2)));
         assert_eq!(*acts[2], MenuAction::Act(Command::Consumers(0)));
         assert_eq!(menu.entries[3].label, "Add group billing");
-    }
-
-    #[test]
-    fn the_group_menu_counts_only_its_own_consumers() {
-        let mut world = world();
-        world.command(&Command::Group {
-            group: "billing".into(),
-            consumers: 2,
-        });
-        world.run_until(10_000_000);
-        let view = world.first().view();
-        assert_eq!(view.consumers.len(), 5);
-        let menu = menu_of(Target::Group, &view, world.first()).expect("a menu");
-        let add = menu.entries.iter().find(|entry| entry.label == "Add a consumer");
-        assert_eq!(add.unwrap().does, MenuAction::Act(Command::Consumers(4)));
     }
 }

@@ -146,9 +146,13 @@ impl Session {
         }
     }
 
+    /// Takes the snapshot from which the page draws its headline and its menus.
+    fn shown(&self) -> ShownRun {
+        ShownRun::from_playback(&self.playback, Side::Left, false, &ShownRun::default())
+    }
+
     fn line(&self) -> StatusLine {
-        let shown = ShownRun::from_playback(&self.playback, Side::Left, false, &ShownRun::default());
-        let line = StatusLine::from_playback(&self.playback, Side::Left, &shown.symptoms);
+        let line = StatusLine::from_playback(&self.playback, Side::Left, &self.shown().symptoms);
         line.unwrap_or_else(|| StatusLine::plain(""))
     }
 

@@ -2,6 +2,7 @@
 
 use super::Session;
 use partitura_engine::base::{Micros, Random};
+use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::Setting;
 use partitura_invariants::Coverage;
 use partitura_lesson::{BUILT_IN, Scenario};
@@ -27,7 +28,7 @@ pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
         let run = session.playback.run();
         let mut intents = buttons(run);
         if intents.is_empty() || random.below(3) == 0 {
-            intents = menu_entries(run);
+            intents = menu_entries(run, &session.shown().view);
         }
         session.press(pick(&mut random, &intents).clone())?;
         session.watch(*pick(&mut random, &GAPS_US))?;
@@ -57,15 +58,14 @@ fn buttons(run: &Run) -> Vec<Intent> {
 
 /// Returns the enabled entries that act on the run, from the context menus of the views *Flow* and *Brokers* and their
 /// submenus. Of the partitions, controllers and consumers, only the first is used.
-fn menu_entries(run: &Run) -> Vec<Intent> {
+fn menu_entries(run: &Run, view: &ClusterView) -> Vec<Intent> {
     let focus = run.focus();
-    let view = focus.view();
     let mut targets = vec![Target::Group, Target::DeadLetterQueue, Target::Partition(0)];
     targets.extend(view.brokers.iter().map(|broker| Target::Broker(broker.id)));
     targets.extend(view.controllers.first().map(|one| Target::Controller(one.number)));
     targets.extend(view.consumers.first().map(|one| Target::Consumer(one.node.number())));
 
-    let mut menus = Vec::from_iter(targets.into_iter().filter_map(|target| menu_of(target, &view, focus)));
+    let mut menus = Vec::from_iter(targets.into_iter().filter_map(|target| menu_of(target, view, focus)));
     let mut intents = Vec::new();
     while let Some(menu) = menus.pop() {
         for entry in menu.entries.into_iter().filter(|entry| entry.refused.is_none()) {
@@ -75,7 +75,7 @@ fn menu_entries(run: &Run) -> Vec<Intent> {
                 MenuAction::Set(setting, value) if is_action(run, setting, value) => {
                     intents.push(Intent::Set(setting, value.to_owned()));
                 }
-                MenuAction::More(submenu) => menus.extend(more(submenu, &view, focus)),
+                MenuAction::More(submenu) => menus.extend(more(submenu, view, focus)),
                 _ => {}
             }
         }

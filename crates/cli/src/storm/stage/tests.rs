@@ -178,6 +178,18 @@ fn a_partition_that_its_owner_gets_back_does_not_fall_behind() {
 }
 
 #[test]
+fn an_action_that_holds_the_script_can_be_redundant() {
+    let mut session = Session::open("v1;scenario=clicks-per-minute;step=3", 104 * SECOND).unwrap();
+    session
+        .press(Intent::Act(parse_action("consumers:1").unwrap()))
+        .unwrap();
+    assert_eq!(
+        session.line().text,
+        "You set the number of consumers to 1, but it was so already"
+    );
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (
