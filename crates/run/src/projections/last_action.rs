@@ -10,7 +10,7 @@ use partitura_engine::command::CommandFact;
 use partitura_engine::log::FailureWhy;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus, ProcessState};
-use partitura_engine::trace::{Event, Fact};
+use partitura_engine::trace::{Event, Fact, PositionWhy};
 
 /// The user's last action. A press of a button is one action, although it can have several commands.
 #[derive(Debug, Clone)]
@@ -69,6 +69,8 @@ pub struct SinceAction {
     pub salted: ShortMap<u16, u64>,
     /// The first partition that was blocked before the action, and that the group has read on in.
     pub unblocked: Option<u16>,
+    /// Whether `auto.offset.reset` has moved the group in the hot partition, as after retention has overtaken it.
+    pub has_reset_hot_partition: bool,
     /// The last poison pill that has failed.
     pub pill: Option<RecordId>,
     /// Whether a poison pill was stored in a retry topic.
@@ -109,6 +111,17 @@ impl LastAction {
                 if blocked_at.is_some_and(|at| offset >= *at) && Some(partition.topic) == focus.topic_id() {
                     since.unblocked = Some(partition.index);
                 }
+            }
+            Fact::PositionSet {
+                partition,
+                why: PositionWhy::Reset,
+                ..
+            } if Some(partition.topic) == focus.topic_id() => {
+                let is_hot = self
+                    .before
+                    .hot_partition
+                    .is_some_and(|hot| hot.index == partition.index);
+                since.has_reset_hot_partition |= is_hot;
             }
             Fact::AttemptFailed {
                 subject,

@@ -190,6 +190,19 @@ fn an_action_that_holds_the_script_can_be_redundant() {
 }
 
 #[test]
+fn a_lag_that_the_group_has_skipped_after_retention_has_not_caught_up() {
+    let link = format!(
+        "{FREE_MODE};retention.ms=4000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000;\
+        segment.ms=1000;max.poll.records=10;max.partition.fetch.bytes=2000;\
+        @5=rate:300;@5=keys:hot:80;@12=key:salt:6:anna"
+    );
+    let session = Session::open(&link, 35 * SECOND).unwrap();
+    let hot = &session.playback.run().focus().view().partitions[1];
+    assert!(hot.unprocessed < 10 && hot.deleted_ahead == 0, "{hot:?}");
+    assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
+}
+
+#[test]
 fn an_old_link_gets_the_headline_of_its_arguments() {
     let cases = [
         (

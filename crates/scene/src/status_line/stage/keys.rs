@@ -139,8 +139,8 @@ fn recovery(after: &Aftermath, before: HotPartition) -> Recovery {
     let shrinks = row.is_some_and(|row| row.out_per_s > row.in_per_s);
     // A lag that was small from the start says nothing about the salt until it has fallen.
     let is_small = row.is_some_and(|row| row.unprocessed < CAUGHT_UP.min(before.unprocessed));
-    // Retention also takes a lag away, by deleting the records.
-    let is_deleted = row.is_some_and(|row| row.deleted_ahead > 0);
+    // Retention also takes a lag away. The deleted records lie ahead of the group until it resets its position.
+    let is_deleted = row.is_some_and(|row| row.deleted_ahead > 0) || after.action.since.has_reset_hot_partition;
     if is_deleted {
         Recovery::NotYet
     } else if is_small {
