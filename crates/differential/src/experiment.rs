@@ -23,7 +23,7 @@ pub(crate) struct Experiment {
 }
 
 impl Experiment {
-    /// Cuts the script off at the scenario's end, and stops all producers there. The run goes on until the records in
+    /// Cuts the script off at the scenario's end, and stops all producers there. The run continues until the records in
     /// flight have arrived, and ends on a sample.
     pub(crate) fn new(scenario: Scenario) -> Self {
         let until_us = scenario.until_us;

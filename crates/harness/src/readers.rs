@@ -58,13 +58,13 @@ pub fn fatal_errors(world: &World) -> Vec<FatalError> {
 pub struct StoredRecord {
     /// The index of its partition.
     pub partition: usize,
-    /// Its key. Empty if it has none.
+    /// The record's key. Empty if it has none.
     pub key: String,
     /// The entity that it is about.
     pub subject: String,
-    /// Its number among the records about its subject.
+    /// The record's number among those about its subject.
     pub sequence: u32,
-    /// Its timestamp in the log.
+    /// The record's timestamp in the log.
     pub timestamp: Timestamp,
 }
 

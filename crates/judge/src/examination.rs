@@ -77,7 +77,7 @@ impl Examination {
             return Some(self.waiting.remove(0));
         }
 
-        // The seed with the most runs left is one that nobody has started, or else the one that most needs help.
+        // The seed with the most runs left is one that no worker has started, or else the one that most needs help.
         let runs_left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let index = (0..self.waiting.len()).max_by_key(|index| runs_left(self.waiting[*index].seed))?;
         let run = self.waiting.remove(index);

@@ -137,7 +137,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
         return None;
     }
 
-    // With workers, a consumer goes on polling while its records are processed.
+    // With workers, a consumer keeps polling while its records are processed.
     let is_poll_too_long = poll_us > consumer.max_poll_interval_us && focus.group().application.workers == 1;
     // An evicted consumer runs without being a member. Once it has joined again, only its redeliveries show that.
     let was_evicted = || members < consumers || !has_crashed && read(focus, Metric::REDELIVERED) > 0;

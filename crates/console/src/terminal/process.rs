@@ -143,7 +143,7 @@ impl Process {
         };
 
         let is_start = matches!(self.state, State::Due(_));
-        // `Ok` means that a job goes on. So `and` turns the success of a start or of a commit into `Stop::Exit`.
+        // `Ok` means that a job continues. So `and` turns the success of a start or of a commit into `Stop::Exit`.
         let outcome = match &mut self.state {
             State::Runs(job) if is_interrupted => job.interrupt(&mut call),
             State::Runs(job) => job.poll(&mut call),

@@ -437,7 +437,7 @@ impl Script {
                     self.interrupt_command(run, session);
                 }
             }
-            // The filter runs anew on each piece of output, which would not work for the total of `grep -c`.
+            // The filter runs again on each piece of output, which would not work for the total of `grep -c`.
             "grep" | "jq" if is_last_and_on_screen && !next.words.contains(&"-c".to_owned()) => {
                 let input = Some(std::mem::take(&mut self.piped));
                 let mut filter = Process::new(next.words.clone(), input, session.location(None));

@@ -169,7 +169,7 @@ impl ConsumerPerfJob {
 
 impl Job for ConsumerPerfJob {
     /// Waits until the consumer has read the wanted records, or none has come for `timeout_ms`, and then prints the
-    /// result. Returns `Ok` while the test goes on.
+    /// result. Returns `Ok` while the test continues.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         // Start the consumer as soon as its topic exists. It gets the highest consumer number.
         if self.consumer.is_none()

@@ -210,7 +210,7 @@ impl AdminClient {
     }
 
     /// Sends the requests that the call needs next, if they are not in flight: metadata, then the coordinator lookup,
-    /// then the operation itself. Returns `Ok` while the call goes on, and its result as `Err` once it is over, with
+    /// then the operation itself. Returns `Ok` while the call continues, and its result as `Err` once it is over, with
     /// `ErrorCode::None` for success.
     fn send_next(&mut self, call: &AdminTask, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let now = ctx.now();

@@ -123,7 +123,7 @@ impl Search<'_> {
     /// Counts the records of one partition that the group has passed without handling them. `role` says whether the
     /// partition is of the main topic, a retry topic or the DLQ.
     ///
-    /// It looks at the gaps: the ranges of offsets before the group's next one that the group has not handled. Their
+    /// Searches the gaps: the ranges of offsets before the group's next one that the group has not handled. Their
     /// records are read where possible. Otherwise each offset counts as one missed record.
     fn partition(&mut self, focus: Focus, role: ConsumerRole, id: PartitionId) -> NeverRead {
         let handled = &focus.downstreams[focus.group].handled;

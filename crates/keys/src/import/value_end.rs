@@ -25,7 +25,7 @@ impl ValueEnd {
                 // Skip past the closing quote, or the next backslash. The current byte is at `position - 1`.
                 position += memchr2(b'"', b'\\', &bytes[position - 1..])?;
                 self.escaped = bytes[position - 1] == b'\\';
-                // After a backslash the string goes on, and a quote ends it.
+                // After a backslash the string continues, and a quote ends it.
                 self.in_text = self.escaped;
             } else {
                 match byte {

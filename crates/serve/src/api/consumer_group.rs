@@ -56,7 +56,7 @@ fn subscription(
         by_member.remove(member);
         return Ok(None);
     }
-    // A connection remembers only so many members, so a new one evicts another.
+    // A connection remembers a limited number of members, so a new one evicts another.
     if by_member.len() >= MAX_MEMBERS && !by_member.contains_key(member) {
         by_member.pop_first();
     }

@@ -65,7 +65,7 @@ impl Cluster {
         now_us().saturating_sub(self.gateway.world().setup().start_ms.cast_unsigned() * 1_000)
     }
 
-    /// Runs the event loop, and returns the final verdict. After `Stop`, it goes on for at most [`DRAIN_US`], while
+    /// Runs the event loop, and returns the final verdict. After `Stop`, it continues for at most [`DRAIN_US`], while
     /// sockets are open or messages wait.
     pub(super) async fn run(mut self, mut inbox: Receiver<ClusterMessage>) -> ServeVerdict {
         let mut end_us = None;

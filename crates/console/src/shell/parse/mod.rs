@@ -267,7 +267,7 @@ impl Parser<'_> {
             }
         }
         let text = if is_literal { text } else { self.expand(&text)? };
-        // Parsing goes on with the rest of the command's line, and then the lines after the delimiter.
+        // Parsing continues with the rest of the command's line, and then the lines after the delimiter.
         self.rest = rest[..=line_end]
             .chars()
             .chain(lines.flat_map(str::chars))

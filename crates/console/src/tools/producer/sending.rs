@@ -305,7 +305,7 @@ impl ConsoleProducerJob {
 }
 
 impl Job for ConsoleProducerJob {
-    /// Sends the lines that have come in. Returns `Ok` while the tool goes on.
+    /// Sends the lines that have come in. Returns `Ok` while the tool continues.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         self.log_new_errors(call);
         // With `--sync`, the tool waits for each record, and exits with status 1 at the first failure.

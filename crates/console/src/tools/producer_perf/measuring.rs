@@ -94,7 +94,7 @@ impl PerfTestJob {
 
 impl Job for PerfTestJob {
     /// Prints the progress of the simulated test, and closes its producer once it has ended or a transaction has
-    /// failed. Returns `Ok` while the test goes on.
+    /// failed. Returns `Ok` while the test continues.
     fn poll(&mut self, call: &mut Call) -> Outcome {
         let Some(test) = call.world().console_producer().and_then(ConsoleProducer::test) else {
             return Err(Stop::Unsupported(

@@ -123,7 +123,7 @@ impl ConsumerApp {
     }
 
     /// Sends the record to `to` with the relay, the producer in this process, and tracks it until it is acknowledged.
-    /// It goes to the partition with the same index as its original one.
+    /// The record goes to the partition with the same index as its original one.
     pub(super) fn hand_to_relay(
         &mut self,
         current: &CurrentRecord,

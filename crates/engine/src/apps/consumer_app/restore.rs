@@ -130,7 +130,7 @@ impl ConsumerApp {
         for store in stores.iter_mut().filter(|store| !store.is_restored) {
             store.is_restored = true;
             if stream.is_kafka_streams() && stream.operation == StreamOperation::Count {
-                // Kafka Streams does not keep the stream time in the store, so the next record sets it anew.
+                // Kafka Streams does not keep the stream time in the store, so the next record sets it again.
                 store.forget_stream_time(Windows::new(stream));
             }
         }

@@ -286,7 +286,7 @@ impl ConsumerApp {
     /// Ends the attempts that are due, and begins the next ones.
     #[inline(never)]
     pub(super) fn run_workers(&mut self, ctx: &mut AppCtx) {
-        // An attempt can kill the process, which clears the tasks. So each one is looked up anew.
+        // An attempt can kill the process, which clears the tasks. So each one is looked up again.
         let mut index = 0;
         while let Some(task) = self.state.workers.tasks.get(index) {
             if let TaskState::Working(mut call) = task.state {

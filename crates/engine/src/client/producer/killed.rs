@@ -22,7 +22,7 @@ impl Producer {
                 self.abandon(partition, &batch, ctx);
             }
         }
-        // The new accumulator is empty, but goes on numbering records where the old one stopped.
+        // The new accumulator is empty, but keeps numbering records where the old one stopped.
         self.accumulator = Accumulator::after(&self.accumulator, &self.config);
 
         // A redeployment that waited for `close()` starts the new version.

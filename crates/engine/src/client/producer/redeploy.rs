@@ -73,7 +73,7 @@ impl Producer {
         self.last_sent = old.last_sent;
         self.closed_us = old.closed_us;
 
-        // Records that wait for `send()` start over: their partition is chosen again, and `max.block.ms` begins anew.
+        // Records that wait for `send()` start over: their partition is chosen again, and `max.block.ms` begins again.
         self.blocked = old.blocked;
         self.blocked.forget_chosen_partitions();
         self.source.has_queued = self.is_blocked();

@@ -98,7 +98,7 @@ impl Quorum {
         }
     }
 
-    /// Responds to a vote or pre-vote request from another voter. A granted pre-vote binds nobody, and is not stored.
+    /// Responds to a vote or pre-vote request from another voter. A granted pre-vote is not binding, and is not stored.
     pub(super) fn on_vote_request(&mut self, to: ReplyTo, request: &VoteRequest, ctx: &mut Ctx) {
         // Only another voter may ask, and only for itself.
         if to.node != NodeId::Controller(request.candidate) || !self.peers.contains(request.candidate) {

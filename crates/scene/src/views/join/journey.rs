@@ -77,7 +77,7 @@ impl Journeys {
     /// it at each.
     pub(super) fn new(sheet: &Sheet, topology: &Topology) -> Self {
         // Collect the stops of each record, keyed by whether it is a row of the table, and by its id. The origin topic
-        // is the input of the repartition, so a record that is processed there goes on. Any other ends at its task.
+        // is the input of the repartition, so a record that is processed there continues. Any other ends at its task.
         let mut seen = Seen::new();
         for (role, topic) in topology.topics() {
             read_logs(&mut seen, role, topic);

@@ -124,7 +124,7 @@ impl UnreadIndex {
     /// Updates one partition, and adds the records that have left its range to `changed`.
     fn refresh_range(&mut self, indexed: IndexedRange, range: &UnreadRange, changed: &mut Vec<RecordId>) {
         // Indexed records are stale if they were read, or if the log may have changed at their offsets. They are
-        // dropped from both ends, and the rest of the range is indexed anew.
+        // dropped from both ends, and the rest of the range is indexed again.
         let valid = range.start..indexed.valid_end(range);
         let mut records = indexed.records;
         let is_stale = |(offset, _): &mut (Offset, RecordId)| !valid.contains(offset);
