@@ -1,5 +1,5 @@
-//! Turns `scenarios/index.toml` and `scenarios/moved.toml` into the constants of `src/built_in.rs`, `src/subject.rs`
-//! and `src/moved.rs`.
+//! Turns `index.toml`, `moved.toml` and `revisions.toml` of `scenarios` into the constants of `src/built_in.rs`,
+//! `src/subject.rs`, `src/moved.rs` and `src/revision`.
 //!
 //! Only native builds include the files of the lessons. A changed lesson therefore compiles nothing for the page.
 
@@ -14,10 +14,12 @@ type Outcome<T> = Result<T, Box<dyn Error>>;
 type Generator = fn(&DeValue) -> Outcome<String>;
 
 fn main() {
-    let outputs: [(&str, Generator, &str); 3] = [
+    let outputs: [(&str, Generator, &str); 5] = [
         ("scenarios/index.toml", built_in, "index.rs"),
         ("scenarios/index.toml", subjects, "subjects.rs"),
         ("scenarios/moved.toml", moved, "moved.rs"),
+        ("scenarios/revisions.toml", earlier_revisions, "earlier.rs"),
+        ("scenarios/revisions.toml", first_questions, "first_questions.rs"),
     ];
     for (source, generator, target) in outputs {
         println!("cargo::rerun-if-changed=../../{source}");
@@ -44,7 +46,6 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     let empty = field(index, "empty")?;
     entries.push(empty);
 
-    let is_browser = env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32";
     let mut ids = Vec::new();
     let mut files = String::new();
     for entry in &entries {
@@ -54,7 +55,7 @@ fn built_in(index: &DeValue) -> Outcome<String> {
         }
         ids.push(id);
         // The page loads each file when it needs it, so the files are not compiled in.
-        if is_browser {
+        if is_browser()? {
             write!(files, r#"({id:?}, ""),"#)?;
         } else {
             let path = format!(r#"concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/{id}.toml")"#);
@@ -139,15 +140,81 @@ fn moved(file: &DeValue) -> Outcome<String> {
     let mut code = "/// All lessons that are gone.\npub static MOVED: &[MovedLesson] = &[".to_owned();
     for (id, steps) in file.as_table().into_iter().flatten() {
         let id: &str = id.get_ref();
-        let steps = texts(steps.get_ref(), id)?.into_iter().map(|step| {
-            let (lesson, number) = step.split_once(':')?;
-            Some((lesson, number.parse::<usize>().ok()?))
-        });
-        let steps = steps.collect::<Option<Vec<_>>>().filter(|steps| !steps.is_empty());
-        let steps = steps.ok_or(format!(r#"{id} must be a list such as ["lesson:2"]"#))?;
+        let steps = texts(steps.get_ref(), id)?;
+        if steps.is_empty() || !steps.iter().all(|step| step.contains(':')) {
+            return Err(format!(r#"{id} must be a list such as ["lesson:2"]"#).into());
+        }
         write!(code, "MovedLesson {{ id: {id:?}, steps: &{steps:?} }},")?;
     }
     Ok(code + "];")
+}
+
+/// Generates the source of `EARLIER`: each revision that has a file in `scenarios/earlier`.
+fn earlier_revisions(lock: &DeValue) -> Outcome<String> {
+    let mut entries = Vec::new();
+    for id in lock.as_table().into_iter().flat_map(DeTable::keys) {
+        let id: &str = id.get_ref();
+        let revisions = list(lock, id)?;
+        let latest = revisions.last().ok_or(format!("{id} has no revision"))?;
+        let latest_names = step_names(latest)?;
+        // The last revision of a merged lesson is an earlier one, too.
+        let is_merged = latest.get("merged").is_some();
+        let earlier_count = revisions.len() - usize::from(!is_merged);
+
+        for (revision, number) in revisions[..earlier_count].iter().zip(1..) {
+            let namesake = |name| Some(latest_names.iter().position(|latest| *latest == name)? + 1);
+            let namesakes: Vec<Option<usize>> = step_names(revision)?.into_iter().map(namesake).collect();
+            // The worker needs the challenges, and cannot load a file.
+            let file = if is_browser()? && revision.get("challenge").is_none() {
+                r#""""#.to_owned()
+            } else {
+                format!(
+                    r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/earlier/{id}.{number}.toml"))"#
+                )
+            };
+            entries.push(format!(
+                "EarlierRevision {{ id: {id:?}, number: {number}, seed: {seed}, has_latest_run: {has_latest_run}, \
+                 namesakes: &{namesakes:?}, latest_step_count: {count}, file: {file} }}",
+                seed = text(revision, "seed")?,
+                has_latest_run = text(revision, "run")? == text(latest, "run")?,
+                count = latest_names.len(),
+            ));
+        }
+    }
+    let count = entries.len();
+    Ok(format!(
+        "const EARLIER: [EarlierRevision; {count}] = [{}];",
+        entries.join(",")
+    ))
+}
+
+fn step_names<'v>(revision: &'v DeValue) -> Outcome<Vec<&'v str>> {
+    let steps = list(revision, "step")?;
+    steps.into_iter().map(|step| text(step, "name")).collect()
+}
+
+/// Generates the source of `FIRST_QUESTIONS`. As one text, it adds less to the page than a table of slices would.
+fn first_questions(lock: &DeValue) -> Outcome<String> {
+    let mut lines = String::new();
+    for id in lock.as_table().into_iter().flat_map(DeTable::keys) {
+        let id: &str = id.get_ref();
+        let first = *list(lock, id)?.first().ok_or(format!("{id} has no revision"))?;
+        for (index, step) in list(first, "step")?.into_iter().enumerate() {
+            if step.get("question").is_some() {
+                let mut names = vec![text(step, "question")?];
+                names.extend(texts(field(step, "choices")?, "choices")?);
+                writeln!(lines, "{id} {index} {}", names.join(" "))?;
+            }
+        }
+    }
+    Ok(format!(
+        "/// A line for each question: its lesson, the index of its step, its name, and the names of its choices.
+        const FIRST_QUESTIONS: &str = {lines:?};"
+    ))
+}
+
+fn is_browser() -> Outcome<bool> {
+    Ok(env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32")
 }
 
 fn texts<'v>(value: &'v DeValue, name: &str) -> Outcome<Vec<&'v str>> {

@@ -5,7 +5,9 @@ import { id } from "./support.mjs";
 import { sweep } from "./tags.mjs";
 
 const folder = new URL("../../scenarios/", import.meta.url);
-const names = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? []);
+const names = readdirSync(folder)
+  .flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? [])
+  .filter((name) => name !== "revisions");
 const sourceOf = (lesson) => readFileSync(new URL(`${lesson}.toml`, folder), "utf8");
 
 /** The sample of each sweep over the lessons. */

@@ -12,12 +12,4 @@ pub mod search;
 pub use address::HandbookAddress;
 pub use chapter::{Chapter, Section};
 pub use moments::{HandbookStep, HandbookSteps};
-
-/// The address of a built-in lesson, with its `#`. `step` counts from 1.
-#[must_use]
-pub fn lesson_address(id: &str, step: Option<usize>) -> String {
-    match step {
-        Some(step) => format!("#v1;scenario={id};step={step}"),
-        None => format!("#v1;scenario={id}"),
-    }
-}
+pub use partitura_lesson::lesson_address;

@@ -1,6 +1,6 @@
 //! The lesson steps that demonstrate sections of the handbook, read from `docs/handbook/moments.toml`.
 
-use partitura_lesson::MOVED;
+use partitura_lesson::Revision;
 use toml::de::DeTable;
 
 /// A step of a built-in lesson, listed below a heading of the handbook.
@@ -24,8 +24,8 @@ impl HandbookSteps {
     /// The path on the site of the file that lists the steps.
     pub const PATH: &str = "handbook/moments.toml";
 
-    /// Parses lines such as `"failures#a-clean-stop" = ["upgrade:1"]`. A step of a lesson that was merged into
-    /// another is mapped to its replacement, as in a link.
+    /// Parses lines such as `"failures#a-clean-stop" = ["upgrade:1"]`. Each step is followed to where it is
+    /// today, as in a link.
     ///
     /// # Errors
     /// Returns the first mistake, with the file's path.
@@ -54,12 +54,7 @@ impl HandbookSteps {
 /// Parses a `location` such as `failures#a-clean-stop`, and a `step` such as `upgrade:1`.
 fn moment(location: &str, step: &str) -> Option<HandbookStep> {
     let (chapter, heading) = location.split_once('#').unwrap_or((location, ""));
-    let (lesson, step) = step.split_once(':')?;
-    let step = step.parse().ok()?;
-    let (lesson, step) = match MOVED.iter().find(|moved| moved.id == lesson) {
-        Some(moved) => moved.successor(step)?,
-        None => (lesson, step),
-    };
+    let (lesson, step) = Revision::follow_reference(step)?;
     Some(HandbookStep {
         chapter: chapter.to_owned(),
         heading: heading.to_owned(),

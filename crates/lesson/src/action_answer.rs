@@ -7,6 +7,7 @@ use crate::control::read_commands;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
+use crate::name;
 use crate::tap::Tap;
 use crate::target::ReferenceScope;
 use partitura_engine::base::Micros;
@@ -38,16 +39,18 @@ impl ActionQuestion<'_> {
 
         let has_scripted = tables.iter().any(|table| is_scripted(&table));
         errors.each(tables, |mut table, errors| {
-            table.only(&["answer", "do", "tap", "expect", "why"], errors);
+            table.only(&["id", "answer", "do", "tap", "expect", "why"], errors);
             let [answer, why] = ["answer", "why"].map(|name| {
                 let text = table.need(name, errors)?;
                 self.glossary.paragraph(&text, errors)
             });
+            let name = name::read(&table, answer.clone().map(|text| text.to_string()), errors);
             let commands = table.read_if_there("do", errors, |list| read_commands(list, self.known));
             // `tap` is the place in the picture that chooses this answer.
             let tap = table.read_if_there("tap", errors, |tap| Tap::read(tap, self.known));
             let expect = read_conditions(&table, ("expect", "what its why claims"), self.step, self.known, errors);
             Ok(Choice {
+                name: name?,
                 answer: answer?,
                 // An answer is right if it reaches the question's goal.
                 when: self.goal.to_vec(),

@@ -6,6 +6,7 @@ use crate::file::error::FilePosition;
 use crate::file::error_collector::{ErrorCollector, ErrorReported};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
+use crate::name;
 use crate::tap::Tap;
 use crate::target::ReferenceScope;
 use crate::text::Text;
@@ -18,6 +19,8 @@ use std::ops::Range;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
 pub struct Ask {
+    /// The name that identifies the question in all revisions of its lesson.
+    pub name: String,
     pub question: Text,
     /// A hint with the knowledge that the answer needs.
     pub hint: Option<Text>,
@@ -40,6 +43,8 @@ pub enum Answers {
 /// One choice of a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
+    /// The name that identifies the choice among those of its question.
+    pub name: String,
     /// Text of the choice.
     pub answer: Text,
     /// Conditions that must all hold at the end of the clip for the choice to be right.
@@ -69,6 +74,18 @@ pub struct Number {
 }
 
 impl crate::Scenario {
+    /// Returns the question with that [name](Ask::name), and the index of its step.
+    #[must_use]
+    pub fn question_named(&self, name: &str) -> Option<(usize, &Ask)> {
+        self.questions().find(|(_, ask)| ask.name == name)
+    }
+
+    /// The lesson's questions, each with the index of its step.
+    pub fn questions(&self) -> impl Iterator<Item = (usize, &Ask)> {
+        let steps = self.steps.iter().enumerate();
+        steps.filter_map(|(index, step)| Some((index, step.ask.as_ref()?)))
+    }
+
     /// Plays the lesson, and returns the right answer for each step. A step without a question has none.
     #[must_use]
     pub fn solutions(&self) -> Vec<Solution> {
@@ -96,8 +113,8 @@ pub enum Solution {
     Nothing,
 }
 
-const FIELDS: [&str; 9] = [
-    "question", "hint", "choices", "goal", "baseline", "number", "unit", "within", "why",
+const FIELDS: [&str; 10] = [
+    "id", "question", "hint", "choices", "goal", "baseline", "number", "unit", "within", "why",
 ];
 pub(crate) const MAX_CHOICES: usize = 5;
 
@@ -114,6 +131,7 @@ impl Ask {
         table.only(&FIELDS, errors);
         let question = table.need("question", errors);
         let question = question.and_then(|question| glossary.paragraph(&question, errors));
+        let name = name::read(table, question.clone().map(|text| text.to_string()), errors);
         let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, errors));
         let has_goal = table.get("goal").is_some();
         // The baseline is the result of doing nothing, which is shown beside the results of the actions.
@@ -171,6 +189,7 @@ impl Ask {
             }
         };
         Ok(Self {
+            name: name?,
             question: question?,
             hint: hint.transpose()?,
             answers: answers?,
@@ -292,13 +311,15 @@ impl Choice {
         errors: &mut ErrorCollector,
     ) -> Result<Self, ErrorReported> {
         // All fields are read before the first `?`, so that `errors` collects every mistake.
-        table.only(&["answer", "when", "why"], errors);
+        table.only(&["id", "answer", "when", "why"], errors);
         let answer = table.need("answer", errors);
         let answer = answer.and_then(|answer| glossary.paragraph(&answer, errors));
+        let name = name::read(table, answer.clone().map(|text| text.to_string()), errors);
         let why = table.need("why", errors);
         let why = why.and_then(|why| glossary.paragraph(&why, errors));
         let when = read_conditions(table, ("when", "what makes this answer right"), step, known, errors);
         Ok(Self {
+            name: name?,
             answer: answer?,
             when: when?,
             why: why?,

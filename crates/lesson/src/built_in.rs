@@ -3,7 +3,7 @@
 //! Native builds contain the files. In a browser only the index is compiled in, and the page loads each file when
 //! a user opens the scenario ([`Scenario::load_built_in`]).
 
-use crate::{Scenario, Text};
+use crate::{Revision, Scenario, Text};
 use std::sync::OnceLock;
 
 // `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
@@ -54,10 +54,11 @@ impl Scenario {
     }
 
     /// Receives the file of a built-in scenario, so that [`Scenario::built_in`] can return it. Returns whether the file
-    /// is valid and has that id, because a server may send something else.
+    /// is valid and is today's revision of that id, because a server may send something else.
     #[must_use]
     pub fn load_built_in(id: &str, file: &str) -> bool {
-        let read = Self::parse(file).ok().filter(|scenario| scenario.id == id);
+        let is_current = |read: &Self| Revision::current(id).is_some_and(|current| current.number() == read.revision);
+        let read = Self::parse(file).ok().filter(|read| read.id == id && is_current(read));
         match (index_of(id), read) {
             (Some(index), Some(scenario)) => {
                 READ[index].get_or_init(|| scenario);

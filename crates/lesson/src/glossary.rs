@@ -76,8 +76,7 @@ impl Glossary {
             .lines()
             .filter_map(|line| line.strip_prefix('"')?.split_once("\" = \""));
         let (_, moment) = lines.find(|(known, _)| known.eq_ignore_ascii_case(term))?;
-        let (lesson, step) = moment.strip_suffix('"')?.split_once(':')?;
-        Some((lesson, step.parse().ok()?))
+        crate::Revision::follow_reference(moment.strip_suffix('"')?)
     }
 
     /// All terms with their explanations, in the order of their files. Synonyms are left out.

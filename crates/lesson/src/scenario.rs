@@ -11,6 +11,8 @@ use std::sync::Arc;
 pub struct Scenario {
     /// Identifier in links.
     pub id: String,
+    /// The number of the file's [revision](crate::Revision), from 1.
+    pub revision: u32,
     /// Title as shown to users.
     pub title: String,
     /// Summary of one or two sentences.

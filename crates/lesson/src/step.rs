@@ -10,6 +10,8 @@ use std::ops::Range;
 /// A moment of a scenario, with its explanation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Step {
+    /// The name that identifies the step in all revisions of its lesson.
+    pub name: String,
     /// Time in the run at which the step begins.
     pub at_us: Micros,
     /// Heading of the step.

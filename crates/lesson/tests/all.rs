@@ -15,6 +15,7 @@ mod no_effect;
 mod other_brokers;
 mod prefetch;
 mod redeployments;
+mod revisions;
 mod scenario_files;
 mod scenario_mistakes;
 mod scenario_mutations;

@@ -19,7 +19,7 @@ fn every_file_in_the_folder_is_built_in() {
     let mut ids: Vec<String> = names
         .filter_map(|name| Some(name.strip_suffix(".toml")?.to_owned()))
         .collect();
-    ids.retain(|id| !id.starts_with("glossary") && id != "index" && id != "moved");
+    ids.retain(|id| !id.starts_with("glossary") && !["index", "moved", "revisions"].contains(&id.as_str()));
     ids.sort();
     let mut built_in = BUILT_IN.map(|(id, _)| id.to_owned());
     built_in.sort();

@@ -71,7 +71,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "\"small\"",
             "\"So small\"",
-            "2:6: id must be at most 40 small letters, digits and hyphens: it becomes part of links",
+            "2:6: id must be at most 40 small letters, digits and hyphens: links and hand-ins contain it",
         ),
         (
             "[leader]",
@@ -258,7 +258,7 @@ fn all_errors_of_a_file_are_reported_at_once_without_consequential_errors() {
     let told = Scenario::parse(FIRST_TRY).unwrap_err().to_string();
     let expected = [
         "1:1: a scenario needs \"until\"",
-        "2:6: id must be at most 40 small letters, digits and hyphens: it becomes part of links",
+        "2:6: id must be at most 40 small letters, digits and hyphens: links and hand-ins contain it",
         "4:16: \"leadr\" is explained nowhere; did you mean leader?",
         "4:29: \"folowers\" is explained nowhere; did you mean follower?",
         "8:14: partitions must be 1 to 128, not many",

@@ -3,7 +3,7 @@
 use crate::attempt_result::AttemptResult;
 use partitura_engine::base::ShortMap;
 use partitura_engine::sim::World;
-use partitura_lesson::{Answers, Ask, Solution, Text};
+use partitura_lesson::{Answers, Ask, NamedAnswer, Solution, Text};
 
 /// The user's answer to a question of a lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -14,6 +14,32 @@ pub enum GivenAnswer {
     Number(u64),
     /// No answer: the user asked to see the solution.
     Pass,
+}
+
+impl GivenAnswer {
+    /// Finds a stored answer among those of `ask`. `None` if it does not fit that question.
+    pub fn from_named(answer: &NamedAnswer, ask: &Ask) -> Option<Self> {
+        match (answer, &ask.answers) {
+            (NamedAnswer::Choice(name), Answers::Choices(choices)) => {
+                choices.iter().position(|choice| choice.name == *name).map(Self::Choice)
+            }
+            (NamedAnswer::Number(number), Answers::Number(_)) => Some(Self::Number(*number)),
+            (NamedAnswer::Pass, _) => Some(Self::Pass),
+            _ => None,
+        }
+    }
+
+    /// Returns this answer to `ask` in the form that is stored. `None` if it does not fit that question.
+    pub fn to_named(self, ask: &Ask) -> Option<NamedAnswer> {
+        match (self, &ask.answers) {
+            (Self::Choice(index), Answers::Choices(choices)) => {
+                Some(NamedAnswer::Choice(choices.get(index)?.name.clone()))
+            }
+            (Self::Number(number), Answers::Number(_)) => Some(NamedAnswer::Number(number)),
+            (Self::Pass, _) => Some(NamedAnswer::Pass),
+            _ => None,
+        }
+    }
 }
 
 /// The answer to the question of one step, and its solution once the clip has played.

@@ -2,7 +2,7 @@
 
 use super::{Storm, Theme};
 use partitura_engine::sim::Command;
-use partitura_lesson::{Glossary, IntendedSymptoms, Scenario, Span, Text};
+use partitura_lesson::{Glossary, IntendedSymptoms, Revision, Scenario, Span, Text};
 
 impl Storm {
     /// Converts the storm to a scenario, whose summary names the `broken` invariant.
@@ -12,6 +12,7 @@ impl Storm {
         let summary = format!("Found by partitura storm. It breaks the invariant {what}.");
         Scenario {
             id: format!("storm-{seed}"),
+            revision: Revision::FIRST,
             title: format!("Storm {seed}"),
             question: None,
             remember: Vec::new(),

@@ -31,12 +31,11 @@ pub use store::{DraftStorage, DraftStore, StoredDraft};
 use crate::Scenario;
 use crate::file::parse::SCRIPT;
 use crate::file::write::escape_markup;
+use crate::name::slug;
 use keys::KeySpellings;
 use partitura_engine::base::SECOND;
 use std::fmt;
 use toml_edit::{DocumentMut, Item};
-
-const LONGEST_ID: usize = 40;
 
 /// The file of a lesson, which may be unfinished. `Display` writes it as it is, and [`Draft::file`] completes it.
 #[derive(Debug, Clone)]
@@ -196,11 +195,7 @@ impl fmt::Display for Draft {
 
 /// Converts a title to a slug: `Übung 3: acks` gives `ubung-3-acks`.
 fn id_from_title(title: &str) -> String {
-    // Remove combining accents, which follow their letter as separate characters.
-    let letters = secular::lower_lay_string(title).replace(|letter| ('\u{300}'..='\u{36f}').contains(&letter), "");
-    let words = letters.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let mut id = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
-    id.truncate(LONGEST_ID);
+    let id = slug(title, usize::MAX);
     match id.is_empty() {
         true => "lesson".to_owned(),
         false => id,

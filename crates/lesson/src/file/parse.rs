@@ -6,9 +6,10 @@ use super::error_collector::{ErrorCollector, ErrorReported};
 use super::reader::{Table, Value, read_file};
 use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
+use crate::name::read_id;
 use crate::target::ReferenceScope;
 use crate::text::Text;
-use crate::{IntendedSymptoms, Scenario, basis, challenge, variant, view};
+use crate::{IntendedSymptoms, Revision, Scenario, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, Setup, SetupProblem, apply_default_keys, check_group_count};
 use std::sync::Arc;
@@ -16,9 +17,10 @@ use std::sync::Arc;
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 20] = [
+pub(crate) const FIELDS: [&str; 21] = [
     "format",
     "id",
+    "revision",
     "title",
     "question",
     "summary",
@@ -103,6 +105,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     let variants = variant::read(&root, MAX_VARIANTS, &context, errors);
     let format = root.need("format", errors);
     let id = root.read("id", errors, read_id);
+    let revision = root.read_if_there("revision", errors, read_revision);
     let title = root.read("title", errors, |title| title.line().map(str::to_owned));
     let summary = root.need("summary", errors);
     let summary = summary.and_then(|summary| glossary.paragraph(&summary, errors));
@@ -121,6 +124,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
     }
     Ok(Scenario {
         id: id?,
+        revision: revision?.unwrap_or(Revision::FIRST),
         title: title?,
         summary: summary?,
         question: question?,
@@ -230,20 +234,14 @@ fn read_glossary(root: &Table, errors: &mut ErrorCollector) -> Glossary {
     }
 }
 
+fn read_revision(revision: &Value) -> FieldResult<u32> {
+    let number = revision.integer(Revision::FIRST.into()..=u32::MAX.into())?;
+    Ok(number as u32)
+}
+
 fn read_until(until: &Value) -> FieldResult<Micros> {
     match until.seconds()? {
         0 => Err(until.error("until must be more than 0 seconds".to_owned())),
         until_us => Ok(until_us),
     }
-}
-
-fn read_id(value: &Value) -> FieldResult<String> {
-    let id = value.line()?;
-    let legal = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
-    if id.len() > 40 || !id.bytes().all(legal) {
-        return Err(
-            value.error("id must be at most 40 small letters, digits and hyphens: it becomes part of links".to_owned())
-        );
-    }
-    Ok(id.to_owned())
 }

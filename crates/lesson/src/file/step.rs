@@ -9,12 +9,13 @@ use crate::checkpoint::Checkpoint;
 use crate::metric::StepMetric;
 use crate::shown_event::ShownEvent;
 use crate::target::{ReferenceScope, Target};
-use crate::{Control, Details, IntendedSymptoms, ListedLesson, Pointer, Situation, Step, Tap, clip, view};
+use crate::{Control, Details, IntendedSymptoms, ListedLesson, Pointer, Situation, Step, Tap, clip, name, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 25] = [
+const FIELDS: [&str; 26] = [
+    "id",
     "at",
     "topic",
     "group",
@@ -59,7 +60,7 @@ pub(crate) fn read(
     }
     let mut earliest = 0;
     let mut details = Details::USUAL;
-    errors.each(tables.into_iter().zip(1..), |(mut table, number), errors| {
+    let mut steps = errors.each(tables.into_iter().zip(1..), |(mut table, number), errors| {
         let at_us = table.read("at", errors, |at| read_moment(at, number, earliest..=context.until_us));
         earliest = at_us.unwrap_or(earliest);
         // `draw` lists the details that the picture shows.
@@ -68,7 +69,9 @@ pub(crate) fn read(
         let step = read_step(&mut table, number, (at_us, details), context, errors);
         // A mistake in `draw` fails the step, but only after its other mistakes are reported.
         drawn.and(step)
-    })
+    })?;
+    name::number_repeats(&mut steps);
+    Ok(steps)
 }
 
 fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micros>) -> FieldResult<Micros> {
@@ -127,6 +130,7 @@ fn read_step(
     // everything that ever exists is allowed.
     let known = context.known.within(table, errors).at(at_us.unwrap_or(Micros::MAX));
     let title = table.read("title", errors, |title| title.line().map(str::to_owned));
+    let name = name::read(table, title.clone(), errors);
     let button = table.read_if_there("button", errors, read_button);
     let text = table.need("text", errors);
     let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, errors));
@@ -197,6 +201,7 @@ fn read_step(
     let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
     highlight.retain(|pointer| pointer.target.view().is_none());
     Ok(Step {
+        name: name?,
         at_us: at_us?,
         selection: known.selection,
         view: own_view?.or(older_view).or(context.view),

@@ -1,7 +1,7 @@
 //! Writes a [`Scenario`] as a file that [`Scenario::parse`] reads again: the initial setup and the events of the run.
 //! Steps, variants and comments are not included, because people write them.
 
-use crate::{IntendedSymptom, IntendedSymptoms, Scenario, Span, Text};
+use crate::{IntendedSymptom, IntendedSymptoms, Revision, Scenario, Span, Text};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::{Scope, Setting, SettingKind, Setup, write_action_for};
@@ -16,6 +16,9 @@ impl Scenario {
         let mut file = DocumentMut::new();
         file["format"] = value(1);
         file["id"] = value(&self.id);
+        if self.revision != Revision::FIRST {
+            file["revision"] = value(i64::from(self.revision));
+        }
         file["title"] = value(&self.title);
         file["summary"] = value(marked(&self.summary));
         file["seed"] = value(bare(&self.setup.seed.to_string()));

@@ -58,7 +58,6 @@ impl PathId {
     /// The address of a lesson or a challenge on this path. `step` counts from 1.
     #[must_use]
     pub fn address_of(self, id: &str, step: Option<usize>) -> String {
-        let step = step.map(|step| format!(";step={step}")).unwrap_or_default();
-        format!("#v1;scenario={id}{step};path={}", self.row()[0])
+        format!("{};path={}", crate::lesson_address(id, step), self.row()[0])
     }
 }

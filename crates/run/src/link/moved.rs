@@ -86,7 +86,7 @@ mod tests {
     fn forwarded(fragment: &str) -> Option<(String, bool)> {
         let moved = MovedLesson {
             id: "old",
-            steps: &[("world-cup", 2), ("broker-dies", 3)],
+            steps: &["world-cup:2", "said-twice:3"],
         };
         let link = MovedLink::among(&[moved], fragment)?;
         assert_eq!(Link::parse(&link.fragment).1, []);
@@ -99,7 +99,7 @@ mod tests {
             ("#v1;scenario=old", "world-cup;step=2", false),
             (
                 "v1;step=2;scenario=old;room=system;room.topic=a",
-                "broker-dies;step=3",
+                "said-twice;step=3",
                 false,
             ),
             (
@@ -109,7 +109,7 @@ mod tests {
             ),
             ("v1;scenario=old;step=3", "world-cup;step=2", true),
             ("v1;scenario=old;step=x", "world-cup;step=2", true),
-            ("v1;scenario=old;step=2;at=4.000", "broker-dies;step=3", true),
+            ("v1;scenario=old;step=2;at=4.000", "said-twice;step=3", true),
             ("v1;scenario=old;@1=crash:b9", "world-cup;step=2", true),
             (
                 "v1;scenario=old;acks=1;title=A;task=B",
@@ -118,7 +118,7 @@ mod tests {
             ),
             (
                 &packing::pack("scenario=old;step=2;vs.acks=1"),
-                "broker-dies;step=3",
+                "said-twice;step=3",
                 true,
             ),
         ] {
@@ -137,10 +137,11 @@ mod tests {
     #[test]
     fn each_old_link_opens_its_step() {
         for old in MOVED {
-            for (number, (lesson, step)) in (1..).zip(old.steps) {
+            for number in 1..=old.steps.len() {
+                let (lesson, step) = old.successor(number).unwrap();
                 let fragment = format!("#v1;scenario={};acks=0;step={number}", old.id);
                 let (link, problems) = Link::parse(&fragment);
-                assert_eq!((Link::scenario_of(&fragment), &*link.scenario), (*lesson, *lesson));
+                assert_eq!((Link::scenario_of(&fragment), &*link.scenario), (lesson, lesson));
                 assert_eq!((link.step, link.settings, problems), (Some(step - 1), vec![], vec![]));
             }
         }
