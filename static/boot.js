@@ -93,7 +93,10 @@ function showPlace() {
 function showArticle() {
   const starts = [";", "#v1z;", `${article.dataset.fragment};`];
   if (!starts.some((start) => `${location.hash};`.startsWith(start))) return article.remove();
-  const part = (name) => new RegExp(`[;?]${name}=([\\d.]+)`).exec(location.hash + location.search)?.[1];
+  const part = (name) => new RegExp(`[;?&]${name}=([\\d.]+)`).exec(location.hash + location.search)?.[1];
+  // The steps of another revision have other numbers, and only the app can follow them.
+  const namesStep = part("step") || location.hash.startsWith("#v1z;");
+  if (namesStep && (part("revision") ?? "1") !== article.dataset.revision) return article.remove();
   const step = showStep(part("step")) ?? showStep(1);
   // A link into the clip shows the answer.
   const pass = step?.querySelector("[value=pass]");

@@ -27,6 +27,7 @@ pub(super) fn article(id: &str) -> Result<Article, String> {
     let search = html! { <span class="ghost"></span> };
     Ok(Article {
         fragment: address.to_string(),
+        revision: partitura_lesson::Revision::FIRST,
         title: format!("{} · Kafka handbook", files.chapter.title()),
         description: shortened(first_paragraph.unwrap_or_default(), DESCRIPTION),
         // The link preview is the picture of the first lesson that the chapter refers to, or else the site's.

@@ -37,6 +37,7 @@ pub(super) fn article(id: &str) -> Result<(Article, StaticPicture), String> {
     let page = html! { <>{ header("lesson-top", is_brand_heading, titles) }<main>{ for sections }</main></> };
     let article = Article {
         fragment: lesson_address(id, None),
+        revision: lesson.revision,
         title: format!("{} · Kafka lesson", lesson.title),
         description: format!("{question} {}", lesson.summary),
         preview: id.to_owned(),

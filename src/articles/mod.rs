@@ -22,6 +22,8 @@ use yew::{Html, LocalServerRenderer};
 struct Article {
     /// The URL fragment, including the `#`, that opens the same content in the app.
     fragment: String,
+    /// The number of the lesson's revision. A chapter has only the first.
+    revision: u32,
     title: String,
     description: String,
     /// The id of the lesson whose picture is the page's link preview.

@@ -66,7 +66,8 @@ impl Template {
         // The app and the article are briefly on the page together, and a test id must match only one element.
         let html = replaced(html, [" data-testid=\"", "\""], |_| String::new()).replace(" data-testid=\"\"", "");
         let html = format!(
-            "<div id=\"article\" data-fragment=\"{fragment}\">{}</div>",
+            "<div id=\"article\" data-fragment=\"{fragment}\" data-revision=\"{}\">{}</div>",
+            article.revision,
             linked(&html, &folder)
         );
         // Insert the article after the element of the app.

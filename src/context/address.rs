@@ -6,7 +6,7 @@ use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
 use partitura_handbook::HandbookAddress;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
-use partitura_lesson::{DEFAULT, EMPTY, Scenario, Speed, ViewId};
+use partitura_lesson::{DEFAULT, EMPTY, Revision, Scenario, Speed, ViewId, link_to_current};
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem, LinkedPage, MovedLink};
@@ -86,38 +86,46 @@ pub fn live_token() -> Option<String> {
 fn run_fragment() -> String {
     if is_console() {
         // After 3 s of the run, the brokers have started.
-        format!("#v1;scenario={EMPTY};at=3")
+        format!("#{};at=3", link_to_current(EMPTY))
     } else if is_live() {
         // A placeholder run, which stays paused and hidden until the server's run replaces it.
-        format!("#v1;scenario={EMPTY};at=0;room=system")
+        format!("#{};at=0;room=system", link_to_current(EMPTY))
     } else {
         fragment()
     }
 }
 
-/// Returns the id of the scenario that the URL needs. Load its file with [`load_lesson`] before calling anything else
+/// Returns the scenario that the URL needs. Load its file with [`load_lesson`] before calling anything else
 /// in this module.
-pub fn scenario() -> &'static str {
+pub fn scenario() -> Revision {
     if is_start() {
-        EMPTY
+        empty_cluster()
     } else {
         Link::scenario_of(&run_fragment())
     }
 }
 
+/// Today's revision of the cluster without a lesson.
+pub(super) fn empty_cluster() -> Revision {
+    Revision::current(EMPTY).expect("invariant scenario-is-valid: the empty cluster is built in")
+}
+
 /// The run on the start page.
 pub fn live() -> Playback {
-    live::playback(built_in(EMPTY), prefers_reduced_motion()).expect("invariant start-page-plays: a test plays it")
+    live::playback(built_in(empty_cluster()), prefers_reduced_motion())
+        .expect("invariant start-page-plays: a test plays it")
 }
 
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.
-pub(super) fn plain(id: &str) -> Playback {
-    let plan = Plan::new(Rc::new(built_in(id)));
+pub(super) fn plain(lesson: Revision) -> Playback {
+    let plan = Plan::new(Rc::new(built_in(lesson)));
     Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
 }
 
-fn built_in(id: &str) -> Scenario {
-    Scenario::built_in(id).expect("invariant scenario-is-valid: the scenario of the address is there")
+fn built_in(lesson: Revision) -> Scenario {
+    lesson
+        .scenario()
+        .expect("invariant scenario-is-valid: the scenario of the address is there")
 }
 
 /// Opens the link in the address bar. If it cannot be played, the open run stays. With `is_first` there is no open run
@@ -131,7 +139,7 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
     let fragment = run_fragment();
     let (link, problems) = Link::parse(&fragment);
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
-    let has_only_defaults = || link.scenario == DEFAULT && link == Link::parse("").0;
+    let has_only_defaults = || link.scenario == DEFAULT && link == Link::from_scenario(&built_in(scenario()));
     let failed = |problems: Problems| OpenedLink {
         playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),
@@ -309,16 +317,16 @@ pub fn fragment() -> String {
     }
 }
 
-/// Whether the lesson with that id can be played without loading a file.
-pub fn has_lesson(id: &str) -> bool {
-    Scenario::built_in(id).is_some()
+/// Whether the lesson can be played without loading a file.
+pub fn has_lesson(lesson: Revision) -> bool {
+    lesson.scenario().is_some()
 }
 
 /// Loads the file of that lesson if necessary. Returns whether the lesson can be played.
-pub async fn load_lesson(id: &str) -> bool {
-    if has_lesson(id) {
+pub async fn load_lesson(lesson: Revision) -> bool {
+    if has_lesson(lesson) {
         return true;
     }
-    let file = file_text(&format!("scenarios/{id}.toml")).await;
-    file.is_some_and(|file| Scenario::load_built_in(id, &file))
+    let file = file_text(&lesson.path()).await;
+    file.is_some_and(|file| lesson.load(&file))
 }

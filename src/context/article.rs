@@ -50,11 +50,13 @@ pub fn address_of(fragment: &str) -> String {
     if let Some(folder) = folder_of(fragment)
         && has_articles()
     {
-        // `static/boot.js` cannot read the step of a packed link.
-        let is_packed = fragment.starts_with("#v1z");
-        let step = if is_packed { Link::parse(fragment).0.step } else { None };
-        let query = step.map(|step| format!("?step={}", step + 1));
-        return format!("{}{folder}{}{fragment}", site(), query.unwrap_or_default());
+        // `static/boot.js` cannot read the step and the revision of a packed link.
+        let mut query = String::new();
+        if fragment.starts_with("#v1z") {
+            let Link { step, revision, .. } = Link::parse(fragment).0;
+            query = format!("?revision={revision}&step={}", step.unwrap_or(0) + 1);
+        }
+        return format!("{}{folder}{query}{fragment}", site());
     }
     home() + fragment
 }

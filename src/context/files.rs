@@ -4,7 +4,7 @@ use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
 use partitura_board::plan_with_design;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
-use partitura_lesson::{Draft, ScenarioError, ScenarioErrors};
+use partitura_lesson::{Draft, Revision, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
@@ -41,11 +41,12 @@ pub fn read(context: &RunContext, files: Option<FileList>) {
 }
 
 /// The text of a built-in lesson. `Err` has a sentence for the visitor.
-pub async fn built_in(id: &str) -> Result<String, String> {
-    if let Some(file) = challenge_file(id) {
+pub async fn built_in(lesson: Option<Revision>) -> Result<String, String> {
+    let lesson = lesson.ok_or("There is no such lesson.")?;
+    if let Some(file) = lesson.file() {
         return Ok(file.to_owned());
     }
-    let file = file_text(&format!("scenarios/{id}.toml")).await;
+    let file = file_text(&lesson.path()).await;
     file.ok_or_else(|| "The lesson did not arrive. Check the connection, then try again.".to_owned())
 }
 
@@ -60,11 +61,11 @@ impl RunContext {
             let run = self.read().open_run();
             let file = match run.own_file() {
                 Some(file) => return Ok(file.to_string()),
-                None => built_in(run.lesson_id()).await?,
+                None => built_in(run.revision()).await?,
             };
             // Another lesson may have been opened meanwhile.
             let now = self.read().open_run();
-            if now.own_file().is_none() && now.lesson_id() == run.lesson_id() {
+            if now.own_file().is_none() && now.revision() == run.revision() {
                 return Ok(file);
             }
         }

@@ -46,7 +46,7 @@ impl RunContext {
         self.change(|page| {
             // The start page's run has no timeline, so an empty cluster is opened instead.
             if page.layout.is_at_start {
-                page.open_link(Some(address::plain(partitura_lesson::EMPTY)), LinkedPage::default());
+                page.open_link(Some(address::plain(address::empty_cluster())), LinkedPage::default());
             }
             page.is_touched = true;
         });

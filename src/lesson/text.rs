@@ -392,8 +392,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
             Some(meaning) => {
                 let term = glossary.main_term(term);
                 // The link to the lesson step that demonstrates the term.
-                let moment =
-                    Glossary::moment_of(term).map(|(lesson, step)| format!("#v1;scenario={lesson};step={step}"));
+                let moment = Glossary::moment_of(term).map(|(lesson, step)| lesson_address(lesson, Some(step)));
                 html! { <Term word={shown.clone()} title={term.to_owned()} meaning={meaning.to_string()} {moment} /> }
             }
             None => html! { shown.clone() },

@@ -132,7 +132,7 @@ test("Page Down alone takes a class through answers that all fail", async ({ pag
   await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("that works."));
   for (const _ of ["the summary", "the next lesson"]) await page.keyboard.press("PageDown");
   // The first step of that lesson is a recap.
-  await expect(page).toHaveURL(/scenario=salting;step=2/);
+  await expect(page).toHaveURL(/scenario=salting;(revision=\d+;)?step=2/);
 });
 
 test("the views and the timeline are one press away, and that is remembered", async ({ page }) => {

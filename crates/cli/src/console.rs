@@ -4,6 +4,7 @@ use crate::end::Failure;
 use crate::input::{fragment_of_argument, read_lesson, read_link, read_scenario, read_text};
 use partitura_console::{Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
+use partitura_lesson::{EMPTY, link_to_current};
 use partitura_run::console::ConsoleRun;
 use rustyline::error::ReadlineError;
 use rustyline::history::MemHistory;
@@ -38,8 +39,8 @@ pub(crate) struct Args {
     echo: bool,
 }
 
-/// The link of a cluster without topics. Every scenario needs a topic, so the link deletes that topic at the start.
-const NEW_CLUSTER: &str = "v1;scenario=empty-cluster;at=5;@4=delete-topic:events";
+/// The link parts of a cluster without topics. Every scenario needs a topic, so the link deletes that topic at the start.
+const NEW_CLUSTER: &str = ";at=5;@4=delete-topic:events";
 const DEFAULTS: [&str; 4] = [
     "consumers=0",
     "replication.factor=1",
@@ -108,7 +109,9 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
                 .into_iter()
                 .filter(|default| !is_set(default))
                 .chain(args.set.iter().map(String::as_str));
-            let link = settings.fold(NEW_CLUSTER.to_owned(), |link, setting| link + ";" + setting);
+            let link = settings.fold(link_to_current(EMPTY) + NEW_CLUSTER, |link, setting| {
+                link + ";" + setting
+            });
             ConsoleRun::open(&read_link(&link)?)
         }
     };

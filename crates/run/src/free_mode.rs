@@ -88,6 +88,15 @@ mod tests {
     }
 
     #[test]
+    fn it_plays_the_current_revision() {
+        let start = partitura_lesson::link_to_current(EMPTY);
+        assert!(
+            Link::scenario_of(FREE_MODE).is_current(),
+            "FREE_MODE, and its link in index.html, must begin with {start}"
+        );
+    }
+
+    #[test]
     fn its_keys_spread_as_evenly_as_six_keys_can() {
         for partitions in [2, 3, 4, 6] {
             let playback = open(

@@ -3,11 +3,9 @@
 //!
 //! `UPDATE=1 cargo test -p partitura-run --test all links` rewrites the digests.
 
-use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Run;
 use partitura_run::link::Link;
 use serde_json::Value;
-use std::rc::Rc;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links.json");
 
@@ -15,12 +13,7 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links.json");
 fn play(text: &str) -> String {
     let (link, problems) = Link::parse(text);
     assert!(problems.is_empty(), "{text}: {problems:?}");
-    let (_, file) = BUILT_IN
-        .into_iter()
-        .find(|(id, _)| *id == link.scenario)
-        .expect("a scenario of that name");
-    let scenario = Rc::new(Scenario::parse(file).expect("a scenario that can be played"));
-    let mut run = Run::open(link.plan(scenario)).expect("a run that can be played");
+    let mut run = Run::open(link.plan(link.lesson())).expect("a run that can be played");
     assert!(run.advance_to(link.at_us.expect("a moment"), || true));
     assert!(run.world().first().reads().processed > 1_000, "{text}: little happens");
     format!("{:016x}", run.world().trace().digest())

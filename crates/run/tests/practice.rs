@@ -5,11 +5,10 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::{Metric, MetricScope};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{InterviewQuestion, Level, ProofCheckpoint, QuestionBank, QuestionSubject};
-use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
+use partitura_lesson::{BUILT_IN, EMPTY};
 use partitura_run::Run;
 use partitura_run::link::Link;
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 fn bank() -> QuestionBank {
     let read = |path| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
@@ -43,7 +42,7 @@ fn prove(link: &str, expect: &[ProofCheckpoint]) -> Result<(), String> {
     if let Some(problem) = problems.first() {
         return Err(problem.to_string());
     }
-    let scenario = Rc::new(Scenario::built_in(&link.scenario).ok_or("no such scenario")?);
+    let scenario = link.lesson();
     let (from, until) = match (link.step.and_then(|step| scenario.steps.get(step)), link.at_us) {
         (Some(step), None) => (step.at_us, step.until_us()),
         (None, Some(at_us)) => (0, at_us),
@@ -111,7 +110,7 @@ fn the_questions_cover_every_lesson_and_every_level() {
     let bank = bank();
     assert!(bank.questions().count() >= 80);
     for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
-        let is_asked = bank.questions().any(|one| Link::scenario_of(&one.link) == *id);
+        let is_asked = bank.questions().any(|one| Link::scenario_of(&one.link).id() == *id);
         assert!(is_asked, "no question leads to {id}");
     }
     // So that no choice of a level and a subject gives an empty round.

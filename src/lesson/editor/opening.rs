@@ -109,7 +109,10 @@ impl EditorHandle {
     fn start_from(&self, id: &'static str, prepare: fn(Draft) -> Result<Draft, String>) {
         let editor = self.clone();
         spawn_local(async move {
-            match files::built_in(id).await.and_then(|file| prepare(Draft::open(&file)?)) {
+            match files::built_in(partitura_lesson::Revision::current(id))
+                .await
+                .and_then(|file| prepare(Draft::open(&file)?))
+            {
                 Ok(draft) => editor.open_new(draft),
                 Err(problem) => editor.did_not_open(problem),
             }

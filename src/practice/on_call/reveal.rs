@@ -8,7 +8,7 @@ use crate::practice::parts::{picture, prose};
 use partitura_draw::StaticPicture;
 use partitura_exam::{Incident, LagCause};
 use partitura_handbook::lesson_address;
-use partitura_lesson::ViewId;
+use partitura_lesson::{Revision, ViewId};
 use partitura_run::Run;
 use partitura_run::playback::Playback;
 use partitura_scene::design_picture::still_picture;
@@ -75,6 +75,8 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
     let (width, height) = picture_size();
     let cause = run.0.incident.cause;
     let facts = cause.row();
+    let shown_in = Revision::step_today(facts.lesson, Revision::FIRST, facts.step);
+    let (lesson, step) = shown_in.unwrap_or((facts.lesson, 1));
     let is_right = *named == cause;
     html! {
         <>
@@ -96,7 +98,7 @@ pub(super) fn Reveal(RevealProps { seed, run, named, next }: &RevealProps) -> Ht
             <p class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(facts.answer) }</p>
             <p class="practice-buttons">
                 { next.clone() }
-                <a class="quiet" href={lesson_address(facts.lesson, Some(facts.step))}>{ "Open the lesson" }</a>
+                <a class="quiet" href={lesson_address(lesson, Some(step))}>{ "Open the lesson" }</a>
             </p>
         </>
     }

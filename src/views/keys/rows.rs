@@ -343,7 +343,7 @@ pub(super) fn without_key() -> Html {
     let beside = |id: &'static str, differs: &'static str, title: &'static str, about: &'static str| {
         html! {
             <li>
-                <a class="quiet" href={format!("#v1;scenario=no-key-at-all;{differs}")} data-testid={id}>
+                <a class="quiet" href={format!("#{};{differs}", partitura_lesson::link_to_current("no-key-at-all"))} data-testid={id}>
                     { icon_svg(Icon::Beside) }{ title }
                 </a>
                 <span>{ about }</span>

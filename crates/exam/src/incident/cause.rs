@@ -15,7 +15,7 @@ pub struct CauseFacts {
     pub fix: Fix,
     /// The id of the lesson that teaches it.
     pub lesson: &'static str,
-    /// The step at which that lesson comes to it, from 1.
+    /// The step at which the first revision of that lesson comes to it, from 1.
     pub step: usize,
     /// What the picture must draw to show it.
     pub detail: Detail,

@@ -281,8 +281,8 @@ fn a_second_topic_does_not_give_the_cause_away() {
 #[test]
 fn each_cause_has_a_step_of_a_lesson() {
     for cause in LagCause::ALL {
-        let lesson = partitura_lesson::Scenario::built_in(cause.row().lesson).unwrap();
-        assert!(cause.row().step <= lesson.steps.len(), "{cause:?}");
+        let lesson = partitura_lesson::Revision::find(cause.row().lesson, 1).unwrap();
+        assert!(cause.row().step <= lesson.scenario().unwrap().steps.len(), "{cause:?}");
     }
 }
 

@@ -86,7 +86,9 @@ impl Revision {
         self.earlier().is_none()
     }
 
-    fn earlier(self) -> Option<&'static EarlierRevision> {
+    /// How this revision relates to the latest one. `None` if it is today's.
+    #[must_use]
+    pub fn earlier(self) -> Option<&'static EarlierRevision> {
         EarlierRevision::find(self.id, self.number)
     }
 

@@ -8,7 +8,7 @@ use crate::Plan;
 use crate::link::{Link, Origin, Task};
 use crate::playback::Playback;
 use partitura_engine::base::Micros;
-use partitura_lesson::{Draft, FieldPath};
+use partitura_lesson::{Draft, FieldPath, Revision};
 use std::rc::Rc;
 
 /// What a teacher has entered in *Share*.
@@ -76,6 +76,12 @@ impl OpenRun {
     #[must_use]
     pub fn lesson_id(&self) -> &str {
         &self.plan.scenario.id
+    }
+
+    /// The built-in lesson or challenge that the run has the id and the revision of.
+    #[must_use]
+    pub fn revision(&self) -> Option<Revision> {
+        Revision::find(self.lesson_id(), self.plan.scenario.revision)
     }
 
     /// The text of the lesson's file; `None` for a built-in lesson.
@@ -186,7 +192,7 @@ impl OpenRun {
 mod tests {
     use super::*;
     use crate::Run;
-    use partitura_lesson::{BUILT_IN, Scenario};
+    use partitura_lesson::Scenario;
 
     /// The run of a link at its step or moment, and the file of its lesson.
     fn opened(fragment: &str) -> (OpenRun, &'static str) {
@@ -198,7 +204,7 @@ mod tests {
             playback.frame(wall_us, || true);
             wall_us += 1_000_000;
         }
-        let file = BUILT_IN.iter().find(|(id, _)| *id == link.scenario).unwrap().1;
+        let file = Revision::find(&link.scenario, link.revision).unwrap().file().unwrap();
         (OpenRun::new(&playback, link.origin), file)
     }
 

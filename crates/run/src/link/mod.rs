@@ -12,6 +12,7 @@ mod origin;
 mod packing;
 mod problem;
 mod read;
+mod revision;
 mod versus;
 mod write;
 
@@ -29,7 +30,7 @@ use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{Scenario, ViewId};
+use partitura_lesson::{Revision, Scenario, ViewId};
 use std::rc::Rc;
 
 /// The contents of a shareable link: a run, and the moment and view at which to open it.
@@ -37,6 +38,8 @@ use std::rc::Rc;
 pub struct Link {
     /// The id of the scenario. It is a built-in one, unless the origin has a file.
     pub scenario: String,
+    /// The number of the scenario's [`Revision`].
+    pub revision: u32,
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
     /// The seed of all randomness in the run.
@@ -78,6 +81,7 @@ impl Link {
     pub fn from_scenario(scenario: &Scenario) -> Self {
         Self {
             scenario: scenario.id.clone(),
+            revision: scenario.revision,
             origin: None,
             seed: scenario.setup.seed,
             settings: Vec::new(),
@@ -119,7 +123,7 @@ impl Link {
         }
     }
 
-    /// Whether the link opens a step of an unchanged built-in lesson. The link may have a task.
+    /// Whether the link opens a step of an unchanged built-in lesson, in today's revision. The link may have a task.
     ///
     /// # Panics
     /// In a browser, if its [scenario](Link::scenario_of) has not been loaded.
@@ -130,10 +134,11 @@ impl Link {
         let is_moment = self.at_us.is_some() && self.step.is_none();
         let names_only_view = self.view_id.is_some() && self.view_key.is_empty();
         let is_in_workbench = is_moment || self.versus.is_some() || names_only_view;
-        !is_own && !is_in_workbench && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
+        let is_current = Revision::find(&self.scenario, self.revision).is_some_and(Revision::is_current);
+        is_current && !is_own && !is_in_workbench && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
     }
 
-    /// The link's text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.
+    /// The link's text, without the `#`: `v1;scenario=world-cup;revision=1;seed=42;partitions=8;@12.350=rate:500`.
     ///
     /// # Errors
     ///
@@ -172,11 +177,11 @@ impl Link {
         read::read_unpacked(parts)
     }
 
-    /// Returns the id of the scenario that a fragment refers to. In a browser, that scenario must be loaded before the
-    /// fragment can be parsed ([`Scenario::load_built_in`]).
+    /// Returns the built-in scenario that a fragment opens, in the revision that it opens. In a browser, that must be
+    /// loaded before the fragment can be parsed ([`Revision::load`]).
     #[must_use]
-    pub fn scenario_of(fragment: &str) -> &'static str {
-        read::scenario_of(fragment)
+    pub fn scenario_of(fragment: &str) -> Revision {
+        revision::LinkTarget::from_fragment(fragment).revision
     }
 
     /// Parses a fragment, with or without its `#`. Invalid parts are skipped, and returned as problems. A link to a

@@ -1,7 +1,8 @@
 //! Links to lessons that are now part of another one.
 
 use super::read::{decoded, plain_parts};
-use partitura_lesson::{MOVED, MovedLesson, question_of};
+use super::revision::{last_value, parts_in_latest, revision_number};
+use partitura_lesson::{MOVED, MovedLesson, Revision, link_to_current, question_of};
 
 /// A link to a removed lesson, redirected to the step that replaces the one it named.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,7 +19,8 @@ impl MovedLink {
     /// The title of the notice about a redirected link.
     pub const TITLE: &str = "This lesson has moved.";
 
-    /// Reads a fragment, with or without its `#`. `None` unless it names a lesson that is gone.
+    /// Reads a fragment, with or without its `#`. `None` unless it names a lesson that is gone. A link about its own
+    /// run is not redirected if the lesson's file has been kept.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
         Self::among(MOVED, fragment)
@@ -46,7 +48,7 @@ impl MovedLink {
         // The link may be compressed. If a name occurs twice, its last value counts.
         let plain = plain_parts(fragment);
         let parts: Vec<(&str, &str)> = plain.split(';').filter_map(|part| part.split_once('=')).collect();
-        let last = |wanted: &str| parts.iter().rfind(|(name, _)| *name == wanted).map(|(_, value)| *value);
+        let last = |name| last_value(&plain, name);
         // A link with a file plays that file, whichever scenario it names.
         if last("file").is_some() {
             return None;
@@ -55,17 +57,23 @@ impl MovedLink {
         let old = moved.iter().find(|old| old.id == id)?;
         // A link without a step means step 1. An unreadable step becomes 0, which has no successor. Without a
         // successor, the link leads to that of step 1.
-        let successor = old.successor(last("step").map_or(Ok(1), str::parse).unwrap_or(0));
+        let step = last("step").map_or(Ok(1), str::parse).unwrap_or(0);
+        let kept = Revision::find(&id, revision_number(&plain)).and_then(Revision::earlier);
+        let successor = match kept {
+            Some(kept) if parts_in_latest(kept, &plain).is_none() => return None,
+            Some(kept) => kept.latest_step(step).and_then(|step| old.successor(step)),
+            None => old.successor(step),
+        };
         let (lesson, step) = successor.or_else(|| old.successor(1))?;
 
-        let mut fragment = format!("v1;scenario={lesson}");
+        let mut fragment = link_to_current(lesson);
         // The old step may have no replacement, and its settings and actions mean nothing in the new run.
         let mut has_left_out = successor.is_none();
         for (name, value) in &parts {
             match *name {
                 "title" | "task" | "path" => fragment += &format!(";{name}={value}"),
                 // A link calls a view a `room`. The new step has a view of its own, so dropping it is no loss.
-                "scenario" | "step" | "room" => {}
+                "scenario" | "revision" | "step" | "room" => {}
                 _ => has_left_out |= !name.starts_with("room."),
             }
         }
@@ -139,9 +147,9 @@ mod tests {
         for old in MOVED {
             for number in 1..=old.steps.len() {
                 let (lesson, step) = old.successor(number).unwrap();
-                let fragment = format!("#v1;scenario={};acks=0;step={number}", old.id);
+                let fragment = format!("#v1;scenario={};step={number}", old.id);
                 let (link, problems) = Link::parse(&fragment);
-                assert_eq!((Link::scenario_of(&fragment), &*link.scenario), (lesson, lesson));
+                assert_eq!((Link::scenario_of(&fragment).id(), &*link.scenario), (lesson, lesson));
                 assert_eq!((link.step, link.settings, problems), (Some(step - 1), vec![], vec![]));
             }
         }

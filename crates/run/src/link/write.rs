@@ -27,7 +27,7 @@ pub(super) fn parts(link: &Link) -> String {
     let mut text = match link.origin.as_ref().and_then(|origin| origin.file.as_ref()) {
         // Such a link is always packed, so all other characters are safe.
         Some(file) => format!("file={}", file.replace('%', "%25").replace(';', "%3B")),
-        None => format!("scenario={}", encoded(&link.scenario, VALUE)),
+        None => format!("scenario={};revision={}", encoded(&link.scenario, VALUE), link.revision),
     };
     if let Some(origin) = &link.origin
         && let Some(task) = &origin.task

@@ -1,7 +1,7 @@
 //! The order of the lessons.
 
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, ListedLesson, STORY, question_of};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, ListedLesson, STORY, lesson_address, question_of};
 
 /// The lesson that is offered at the end of another one.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,8 +36,7 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let step = ListedLesson::step_after_recap(id);
     let address = match (path, step) {
         (Some(path), _) if BEFORE_AN_INTERVIEW.contains(&id) => path.address_of(id, step),
-        (_, Some(step)) => format!("#v1;scenario={id};step={step}"),
-        (_, None) => format!("#v1;scenario={id}"),
+        _ => lesson_address(id, step),
     };
     question_of(id).map(|question| NextLesson { id, address, question })
 }
@@ -78,7 +77,7 @@ mod tests {
     #[test]
     fn a_reader_of_the_previous_lesson_gets_no_recap() {
         let address = |id, path| next_after(id, path).unwrap().address;
-        assert_eq!(address("hot-partition", None), "#v1;scenario=salting;step=2");
+        assert_eq!(address("hot-partition", None), lesson_address("salting", Some(2)));
         assert_eq!(
             address("salting", Some(PathId::Interview)),
             "#v1;scenario=broker-dies;path=interview"

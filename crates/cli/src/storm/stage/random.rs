@@ -5,7 +5,7 @@ use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::Setting;
 use partitura_invariants::Coverage;
-use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_lesson::{BUILT_IN, Scenario, link_to_current};
 use partitura_run::Run;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
@@ -47,7 +47,7 @@ fn open(random: &mut Random) -> Result<Session, String> {
         return Session::open(FREE_MODE, READY_US);
     }
     let step = random.below(lesson.steps.len() as u32) as usize;
-    let link = format!("v1;scenario={id};step={}", step + 1);
+    let link = format!("{};step={}", link_to_current(id), step + 1);
     Session::open(&link, lesson.steps[step].until_us())
 }
 

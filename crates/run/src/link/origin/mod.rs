@@ -1,7 +1,7 @@
 //! Custom lessons in links: a scenario file, or a run with a title and a task.
 
 use super::{Link, versus, write};
-use partitura_lesson::{Scenario, ScenarioErrors};
+use partitura_lesson::{Revision, Scenario, ScenarioErrors};
 use std::rc::Rc;
 
 /// The starting point of a run that is not a plain built-in lesson: a scenario file, a handout with a task, or both.
@@ -68,7 +68,7 @@ impl Link {
         if let Some(origin) = &self.origin {
             return origin.scenario.clone();
         }
-        let scenario = Scenario::built_in(&self.scenario);
+        let scenario = Revision::find(&self.scenario, self.revision).and_then(Revision::scenario);
         Rc::new(scenario.expect("invariant scenario-is-valid: the scenario of a link is there"))
     }
 

@@ -4,7 +4,8 @@ use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::parse_action;
 use partitura_lesson::BUILT_IN;
 
-const CHANGED: &str = "v1;scenario=broker-dies;seed=7;acks=1;step=2;at=5.000;@4.000=hold-script;@8.000=crash:b1";
+const CHANGED: &str =
+    "v1;scenario=broker-dies;revision=1;seed=7;acks=1;step=2;at=5.000;@4.000=hold-script;@8.000=crash:b1";
 
 fn read(fragment: &str) -> Link {
     let (link, problems) = Link::parse(fragment);

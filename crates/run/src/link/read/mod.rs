@@ -5,7 +5,8 @@ mod own;
 
 pub(super) use own::read_unpacked;
 
-use super::{Link, LinkProblem, MovedLink, Versus, agree, packing, versus};
+use super::revision::LinkTarget;
+use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::ActionOrigin;
 use crate::plan::with_script;
 use crate::{Action, Plan, RecordName};
@@ -19,7 +20,7 @@ use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BUILT_IN, DEFAULT, Scenario, ViewId};
+use partitura_lesson::{BUILT_IN, Revision, Scenario, ViewId};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
@@ -29,11 +30,12 @@ const MAX_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
 /// Names of parts that are not settings. They are suggested for a misspelt name, too.
-const NAMES: [&str; 14] = [
+const NAMES: [&str; 15] = [
     "file",
     "title",
     "task",
     "scenario",
+    "revision",
     "seed",
     "step",
     "at",
@@ -94,9 +96,9 @@ struct Right {
 }
 
 pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
-    let moved = MovedLink::parse(fragment);
-    let fragment = moved.as_ref().map_or(fragment, |moved| &moved.fragment);
-    let scenario = Scenario::built_in(scenario_of(fragment));
+    let target = LinkTarget::from_fragment(fragment);
+    let fragment = target.redirect.as_deref().unwrap_or(fragment);
+    let scenario = target.revision.scenario();
     let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
     let mut reader = LinkReader::new(&scenario);
     let fragment = fragment.trim();
@@ -105,19 +107,6 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
         reader.version(fragment);
     }
     reader.finish()
-}
-
-/// The id of the scenario in a link: the last known one that the link names, or the first built-in scenario.
-pub(super) fn scenario_of(fragment: &str) -> &'static str {
-    if let Some(moved) = MovedLink::parse(fragment) {
-        return moved.lesson;
-    }
-    let unpacked = plain_parts(fragment);
-    let named = unpacked
-        .split(';')
-        .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
-    let mut known = named.filter_map(|name| built_in_ids().find(|id| *id == name));
-    known.next_back().unwrap_or(DEFAULT)
 }
 
 fn built_in_ids() -> impl Iterator<Item = &'static str> + Clone {
@@ -247,6 +236,7 @@ impl LinkReader {
             "file" => {}
             "title" | "task" => return self.task(name, &value),
             "scenario" => self.scenario(&value)?,
+            "revision" => self.revision(&value)?,
             "seed" => self.seed = Some(seed(&value)?),
             "step" => {
                 let step: usize = value.parse().map_err(|_| "step must be a whole number")?;
@@ -292,10 +282,10 @@ impl LinkReader {
         Ok(())
     }
 
-    /// Checks the scenario's id. [`scenario_of`] has chosen the scenario already.
+    /// Checks the scenario's id. [`LinkTarget`] has chosen the scenario already.
     fn scenario(&self, id: &str) -> Result<(), String> {
         let ids = built_in_ids();
-        if ids.clone().any(|known| known == id) {
+        if id == self.link.scenario || ids.clone().any(|known| known == id) {
             return Ok(());
         }
         let hint = did_you_mean(id, ids);
@@ -303,6 +293,17 @@ impl LinkReader {
             "no such scenario{hint}; {} is shown instead",
             self.link.scenario
         ))
+    }
+
+    /// Checks the number of the revision. [`LinkTarget`] has chosen the revision already.
+    fn revision(&self, number: &str) -> Result<(), String> {
+        let Link { scenario, revision, .. } = &self.link;
+        let problem = match number.parse::<u32>() {
+            Ok(number) if number > *revision => "the link is from a newer Partitura, so update this one",
+            Ok(Revision::FIRST..) => return Ok(()),
+            _ => "revision must be a whole number from 1",
+        };
+        Err(format!("{problem}; revision {revision} of {scenario} is shown instead"))
     }
 
     fn setting(&mut self, name: &str, value: &str, part: Part) -> Result<(), String> {

@@ -40,6 +40,7 @@ impl LinkReader {
         };
         let origin = read_file(part.number, text)?;
         self.link.scenario.clone_from(&origin.scenario.id);
+        self.link.revision = origin.scenario.revision;
         self.link.origin = Some(Rc::new(origin));
         Ok(())
     }

@@ -47,7 +47,7 @@ fn a_link_is_readable() {
         at_us: Some(15_000_000),
         ..world_cup()
     };
-    let text = "v1;scenario=world-cup;seed=42;partitions=8;keys=hot:60;step=3;at=15.000;@12.350=rate:500;\
+    let text = "v1;scenario=world-cup;revision=1;seed=42;partitions=8;keys=hot:60;step=3;at=15.000;@12.350=rate:500;\
                 @13.000007=send:match-7:Goal%3A%20Messi%21;@14.000=send:Fin%2E";
     assert_eq!(link.to_fragment().unwrap(), text);
     assert_eq!(Link::parse(&format!("#{text}")), (link, Vec::new()));
@@ -62,7 +62,7 @@ fn again(fragment: &str) -> (String, Vec<String>) {
 
 #[test]
 fn the_right_run_is_written_as_its_differences() {
-    let text = "v1;scenario=world-cup;seed=42;partitions=8;at=15.000;@12.000=rate:500;\
+    let text = "v1;scenario=world-cup;revision=1;seed=42;partitions=8;at=15.000;@12.000=rate:500;\
                 vs.seed=7;vs.partitions=12;vs.key=subject;vs.@13.000=crash:b3";
     assert_eq!(again(text), (text.to_owned(), Vec::new()));
     let (link, _) = Link::parse(text);
@@ -94,12 +94,12 @@ fn a_value_that_the_right_run_keeps_against_the_script_is_written_even_if_the_sc
 
 #[test]
 fn settings_equal_to_the_left_are_omitted_and_two_equal_runs_are_written_as_same() {
-    let (text, problems) = again("v1;scenario=world-cup;seed=42;partitions=8;vs.partitions=8");
+    let (text, problems) = again("v1;scenario=world-cup;revision=1;seed=42;partitions=8;vs.partitions=8");
     assert_eq!(
         (text.as_str(), problems.len()),
-        ("v1;scenario=world-cup;seed=42;partitions=8;vs=same", 0)
+        ("v1;scenario=world-cup;revision=1;seed=42;partitions=8;vs=same", 0)
     );
-    let (text, _) = again("v1;scenario=world-cup;seed=42;partitions=8;vs.partitions=4");
+    let (text, _) = again("v1;scenario=world-cup;revision=1;seed=42;partitions=8;vs.partitions=4");
     assert!(
         text.ends_with(";vs.partitions=4"),
         "the scenario's own value is another than the left's: {text}"
@@ -108,7 +108,7 @@ fn settings_equal_to_the_left_are_omitted_and_two_equal_runs_are_written_as_same
 
 #[test]
 fn if_the_right_run_lacks_an_action_of_the_left_it_lists_all_of_its_own() {
-    let text = "v1;scenario=world-cup;seed=42;@1.000=rate:500;@2.000=heal;vs.actions=own;vs.@2.000=heal";
+    let text = "v1;scenario=world-cup;revision=1;seed=42;@1.000=rate:500;@2.000=heal;vs.actions=own;vs.@2.000=heal";
     assert_eq!(again(text), (text.to_owned(), Vec::new()));
 }
 
@@ -340,7 +340,7 @@ fn every_kind_of_problem_is_reported() {
 
 #[test]
 fn faults_are_written_in_a_readable_form() {
-    let text = "v1;scenario=world-cup;seed=42;@1.000=crash:b3;@2.000=cut:b1,b2:b3,p;@3.000=impair:b1:b2:50.5:20;\
+    let text = "v1;scenario=world-cup;revision=1;seed=42;@1.000=crash:b3;@2.000=cut:b1,b2:b3,p;@3.000=impair:b1:b2:50.5:20;\
                 @4.000=heal;@5.000=min.insync.replicas:1";
     let (link, problems) = Link::parse(text);
     assert_eq!((problems, link.actions.len()), (Vec::new(), 5));
@@ -423,7 +423,7 @@ fn a_link_that_is_too_long_is_read_up_to_the_limit() {
 
 #[test]
 fn a_link_converts_to_a_plan_and_back() {
-    let (link, _) = Link::parse("v1;scenario=world-cup;seed=7;partitions=8;@2.500=consumers:4");
+    let (link, _) = Link::parse("v1;scenario=world-cup;revision=1;seed=7;partitions=8;@2.500=consumers:4");
     let scenario = Rc::new(Scenario::built_in(&link.scenario).unwrap());
     let plan = link.plan(scenario);
     assert!(plan.setup().is_ok());
