@@ -11,6 +11,9 @@ use partitura_engine::setup::decimal::shorten;
 use partitura_engine::setup::{Scope, Setting, Setup, SetupProblem};
 use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, value};
 
+/// The version of the format. A file without one has version 1.
+const FORMAT: u32 = 1;
+
 /// Returns the id of the challenge that a design file is written for, or `None` if `text` is not a design file.
 #[must_use]
 pub fn challenge_of_design(text: &str) -> Option<String> {
@@ -28,7 +31,12 @@ impl Scenario {
     /// Returns all mistakes with their locations. Changing a setting that the challenge fixes is a mistake.
     pub fn read_design(&self, text: &str) -> Result<Setup, ScenarioErrors> {
         read_file(text, "a design", |mut root, errors| {
-            root.only(&["challenge", "settings", "topic", "group"], errors);
+            // A file of another format is refused before the rest is read, because its rules may differ.
+            root.read_if_there("format", errors, |format| match format.integer(1..=u64::MAX)? {
+                known if known <= FORMAT.into() => Ok(()),
+                _ => Err(format.error("this design is from a newer Partitura, so update this one")),
+            })?;
+            root.only(&["format", "challenge", "settings", "topic", "group"], errors);
             let id = root.read("challenge", errors, |id| match id.line()? {
                 own if own == self.id => Ok(()),
                 other => Err(id.error(format!("this design is for {}, not for {}", shorten(other), self.id))),
@@ -65,6 +73,7 @@ impl Scenario {
             all.filter(move |setting| Challenge::lets_choose(setting) && !is_listed(setting))
         };
         let mut file = DocumentMut::new();
+        file["format"] = value(i64::from(FORMAT));
         file["challenge"] = value(&self.id);
         let mut settings = Table::new();
         for setting in chosen(Scope::Run).filter(|setting| setting.read(design) != setting.read(&self.setup)) {

@@ -115,6 +115,21 @@ fn a_mistake_is_reported_at_its_place() {
 }
 
 #[test]
+fn a_design_names_its_format_and_a_newer_one_is_refused() {
+    let challenge = Scenario::built_in("ad-clicks").unwrap();
+    let file = challenge.write_design(&challenge.setup);
+    let unversioned = file.strip_prefix("format = 1\n").unwrap();
+    assert_eq!(
+        challenge.read_design(unversioned).unwrap(),
+        challenge.read_design(&file).unwrap()
+    );
+    assert_eq!(
+        challenge.read_design("format = 2\nboxes = 3").unwrap_err().to_string(),
+        "1:10: this design is from a newer Partitura, so update this one"
+    );
+}
+
+#[test]
 fn a_design_cannot_change_what_is_given() {
     let challenge = Scenario::built_in("ad-clicks").unwrap();
     let problem = |text: &str| challenge.read_design(text).unwrap_err().to_string();
