@@ -28,9 +28,9 @@ pub fn board_address(challenge: &str, file: &str, path: PathId) -> String {
     address.unwrap_or_else(|_| path.address_of(challenge, None))
 }
 
-/// Leaves the open page, and plays `replay` on the design in `file`.
-pub fn watch_design(context: &RunContext, challenge: &str, file: &str, replay: &Replay, path: PathId) {
-    let plan = plan_of(challenge, file).and_then(|design| replay.plan(&design));
+/// Leaves the open page, and plays `replay` on a design. If the design cannot be read, says why.
+pub fn watch_design(context: &RunContext, design: Result<Plan, String>, replay: &Replay, path: PathId) {
+    let plan = design.and_then(|design| replay.plan(&design));
     match plan.and_then(|plan| Ok((address_of(&plan, path)?, plan))) {
         Ok((fragment, plan)) => {
             context.dispatch::<TestState>().reduce_mut(|state| {

@@ -19,16 +19,18 @@ use yewdux::use_store_value;
 pub(super) struct AssignmentPageProps {
     /// The assignment in the URL. An empty one means the assignment that was opened last.
     pub named: Assignment,
+    /// The [key](Assignment::key) under which the browser keeps the work on it.
+    pub work_key: String,
 }
 
 /// Lists the parts of the assignment `named` in the URL, and lets the student hand in their work.
 #[partitura_component::component]
-pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
+pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &AssignmentPageProps) -> Html {
     let context = use_run(Pace::Still);
     // The homework that this browser has stored. `named.0` holds the ids of the parts, and is empty if the URL has
     // none.
     let kept = use_store_value::<Kept<Homework>>();
-    let work = kept.0.on(&named.to_string());
+    let work = kept.0.on(work_key);
     let begin_again = context.callback(|context, _| {
         if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
             context.keep(Homework::begin_again);
@@ -96,9 +98,11 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
 /// Returns whether the part `id` of an assignment is done, and its row in the list. `lesson` is `None` for a challenge.
 fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
-        let asking = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].ask.is_some());
-        let all = asking.clone().count();
-        let answered = asking.filter_map(|step| work.guess(id, step)).count();
+        let all = lesson.questions().count();
+        let answered = lesson
+            .questions()
+            .filter_map(|(_, ask)| work.guess(id, &ask.name))
+            .count();
         let kind = format!("Lesson, {} min", lesson.minutes());
         (
             PathId::Assignment.address_of(id, None),

@@ -68,13 +68,13 @@ async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
         let next_design = || designs.borrow_mut().next();
         let work = async |_| {
             let mut worker = JobWorker::start().await?;
-            while let Some(id) = next_lesson() {
-                let (lesson, solutions) = worker.solve(id).await?;
+            while let Some(revision) = next_lesson() {
+                let (lesson, solutions) = worker.solve(revision).await?;
                 store.reduce_mut(|class| class.marking.solve(lesson, solutions));
             }
-            while let Some((id, file)) = next_design() {
-                let marks = worker.mark(id, &file).await?;
-                store.reduce_mut(|class| class.marking.mark(id, &file, marks));
+            while let Some((challenge, file)) = next_design() {
+                let marks = worker.mark(challenge, &file).await?;
+                store.reduce_mut(|class| class.marking.mark(challenge, &file, marks));
             }
             Ok::<(), String>(())
         };

@@ -26,7 +26,12 @@ pub fn view(page: &ClassPage) -> Html {
     // The page's address. As a Yew key, it resets a component when another assignment is opened.
     let key = page.to_string();
     let if_valid = |parts: &str, show: &dyn Fn(Assignment) -> Html| match Assignment::parse(parts) {
-        Ok(assignment) => show(assignment),
+        Ok(assignment) => html! {
+            <>
+                for text in Assignment::merge_notes(parts) { <p class="class-note on-screen">{ text }</p> }
+                { show(assignment) }
+            </>
+        },
         Err(why) => {
             html! { <main>{ problem(format!("This link is damaged, or made by another version: {why}.")) }</main> }
         }
@@ -41,7 +46,10 @@ pub fn view(page: &ClassPage) -> Html {
             parts,
             &|assignment| html! { <Worksheet key={&*key} {assignment} {has_answers} /> },
         ),
-        ClassPage::Assignment(parts) => if_valid(parts, &|named| html! { <AssignmentPage key={&*key} {named} /> }),
+        ClassPage::Assignment(parts) => if_valid(
+            parts,
+            &|named| html! { <AssignmentPage key={&*key} {named} work_key={Assignment::key(parts)} /> },
+        ),
         ClassPage::Mark => html! { <MarkingPage link={None::<String>} /> },
         // The address itself contains the student's submission.
         ClassPage::HandIn(_) => html! { <MarkingPage link={Some(key)} /> },

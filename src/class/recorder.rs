@@ -29,15 +29,13 @@ pub fn HomeworkRecorder() -> Html {
         Vec::new()
     };
     let context = context.clone();
-    use_effect_with(
-        (page.playback.run().scenario().id.clone(), guesses),
-        move |(lesson, guesses)| {
-            context.keep(|kept: &mut Homework| {
-                guesses
-                    .iter()
-                    .for_each(|(step, given)| kept.note_guess(lesson, *step, *given));
-            });
-        },
-    );
+    let lesson = page.playback.run().scenario().clone();
+    use_effect_with((lesson.id.clone(), guesses), move |(_, guesses)| {
+        context.keep(|kept: &mut Homework| {
+            guesses
+                .iter()
+                .for_each(|(step, given)| kept.note_guess(&lesson, *step, *given));
+        });
+    });
     Html::default()
 }

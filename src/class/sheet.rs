@@ -4,7 +4,7 @@ use crate::challenge::watch_design;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::context::RunContext;
-use partitura_exam::{Mark, MarkColumn, MarkSheet, Marking, title_of};
+use partitura_exam::{Mark, MarkColumn, MarkSheet, Marking, plan_in, title_of};
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 
@@ -24,10 +24,11 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
                 let id = column.part;
                 let requirement = column.index;
                 let watch = context.callback(move |context, _| {
-                    if let Some((file, replay)) =
-                        hand_in.work.design(id).zip(marks.verdicts[requirement].replay.as_ref())
+                    if let Some(challenge) = hand_in.revision_of(id)
+                        && let Some(file) = hand_in.work.design(id)
+                        && let Some(replay) = &marks.verdicts[requirement].replay
                     {
-                        watch_design(context, id, file, replay, PathId::Marks);
+                        watch_design(context, plan_in(challenge, file), replay, PathId::Marks);
                     }
                 });
                 button("", "watch")

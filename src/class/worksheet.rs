@@ -5,7 +5,7 @@ use crate::context::library::{self, Loaded, use_loaded};
 use crate::site::{FilesMissing, heading, print_button, waiting};
 use crate::worker::JobWorker;
 use partitura_exam::{Assignment, best_choices, best_design, is_challenge, title_of};
-use partitura_lesson::{Answers, Ask, Scenario, Solution};
+use partitura_lesson::{Answers, Ask, Revision, Scenario, Solution};
 use partitura_run::guess::{GivenAnswer, Guess};
 use yew::prelude::*;
 
@@ -26,8 +26,8 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
     }
     let mut worker = JobWorker::start().await?;
     let mut solved = Vec::new();
-    for id in ids {
-        solved.push(worker.solve(id).await?);
+    for revision in ids.into_iter().filter_map(Revision::current) {
+        solved.push(worker.solve(revision).await?);
     }
     Ok(solved)
 }

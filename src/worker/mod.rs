@@ -17,7 +17,7 @@ use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::Report;
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_judge::{Objection, TestOutcome, TestRun};
-use partitura_lesson::{Scenario, Solution};
+use partitura_lesson::{Revision, Scenario, Solution};
 use partitura_run::metric_change::MetricChange;
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 use yew::platform::spawn_local;
@@ -99,8 +99,9 @@ impl JobWorker {
 
     /// Grades the design in `file` against `challenge`. The inner error is a problem with this design; the outer one
     /// means that the worker could not be restarted.
-    pub async fn mark(&mut self, challenge: &str, file: &str) -> Result<Result<DesignMarks, String>, String> {
-        match self.run(Job::Mark(challenge.to_owned(), file.to_owned())).await {
+    pub async fn mark(&mut self, challenge: Revision, file: &str) -> Result<Result<DesignMarks, String>, String> {
+        let job = Job::Mark(challenge.id().to_owned(), challenge.number(), file.to_owned());
+        match self.run(job).await {
             Ok(JobReply::Marks(marks)) => Ok(Ok(marks)),
             Err(problem) if problem != STOPPED => Ok(Err(problem)),
             _ => {
@@ -113,9 +114,13 @@ impl JobWorker {
 
     /// Fetches a built-in lesson, and simulates it to get the answers to its questions. `Err` holds a message for the
     /// user.
-    pub async fn solve(&mut self, id: &str) -> Result<(Scenario, Vec<Solution>), String> {
-        let file = file_text(&format!("scenarios/{id}.toml")).await.ok_or(MISSING)?;
+    pub async fn solve(&mut self, revision: Revision) -> Result<(Scenario, Vec<Solution>), String> {
+        let file = file_text(&revision.path()).await.ok_or(MISSING)?;
         let lesson = Scenario::parse(&file).map_err(|_| MISSING)?;
+        // Another file would leave the revision unsolved, and the marking would ask for it again and again.
+        if Revision::find(&lesson.id, lesson.revision) != Some(revision) {
+            return Err(MISSING.to_owned());
+        }
         match self.run(Job::Solve(file)).await? {
             JobReply::Solutions(solutions) => Ok((lesson, solutions)),
             _ => Err(STOPPED.to_owned()),

@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::table::render;
 use partitura_exam::{DesignMarks, FORGERY, MarkSheet, Marking};
-use partitura_lesson::Scenario;
+use partitura_lesson::Revision;
 use rayon::prelude::*;
 use std::fmt::Write as _;
 use std::io::{Read, Write as _};
@@ -43,17 +43,17 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
     }
 
     // Grading needs the solutions of the assigned lessons, and a simulation of each submitted design.
-    for lesson in marking.unsolved().into_iter().filter_map(Scenario::built_in) {
+    for lesson in marking.unsolved().into_iter().filter_map(Revision::scenario) {
         let solutions = lesson.solutions();
         marking.solve(lesson, solutions);
     }
     let designs = marking.unplayed();
     let marks: Vec<_> = designs
         .par_iter()
-        .map(|(id, file)| DesignMarks::new(id, file))
+        .map(|(challenge, file)| DesignMarks::in_revision(*challenge, file))
         .collect();
-    for ((id, file), marks) in designs.iter().zip(marks) {
-        marking.mark(id, file, marks);
+    for ((challenge, file), marks) in designs.iter().zip(marks) {
+        marking.mark(*challenge, file, marks);
     }
 
     let sheet = MarkSheet::new(&marking);

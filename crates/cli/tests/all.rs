@@ -3,6 +3,7 @@
 mod cases;
 mod challenge;
 mod cli;
+mod compat;
 mod import;
 mod keys;
 mod links;

@@ -99,7 +99,7 @@ fn an_old_link_plays_the_lesson_that_took_its_place_and_says_what_is_left_out() 
     let old = &partitura_lesson::MOVED[0];
     let play = |id: &str, more: &str| run(&[&format!("v1;scenario={id}{more}"), "--json"]);
     let digest = |output: &Output| serde_json::from_slice::<Value>(&output.stdout).unwrap()["digest"].clone();
-    let new = play(old.steps[0].0, "");
+    let new = play(old.successors()[0], "");
     let plain = play(old.id, "");
     let changed = play(old.id, ";seed=99");
     assert_eq!([digest(&plain), digest(&changed)], [digest(&new), digest(&new)]);

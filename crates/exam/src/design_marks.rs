@@ -1,14 +1,15 @@
 //! Grades a design file for a built-in challenge.
 
-use crate::is_challenge;
 use crate::submission::plain;
 use partitura_board::plan_with_design;
 use partitura_engine::setup::Scope;
 use partitura_judge::{Design, Examination, RequirementVerdict};
-use partitura_lesson::Scenario;
+use partitura_lesson::Revision;
 use partitura_run::Plan;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+
+const NO_CHALLENGE: &str = "there is no such challenge";
 
 /// The result of testing a design against a challenge: its verdicts and objections.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,8 +29,19 @@ impl DesignMarks {
     /// # Errors
     /// Fails if [`plan_of`] fails, or if a fault scenario cannot be played.
     pub fn new(challenge: &str, file: &str) -> Result<Self, String> {
-        let plan = plan_of(challenge, file)?;
-        let examination = Examination::new(Design::new(&plan)?).decide()?;
+        Self::from_plan(&plan_of(challenge, file)?)
+    }
+
+    /// Grades the design in `file` against that revision of a challenge.
+    ///
+    /// # Errors
+    /// Fails like [`DesignMarks::new`].
+    pub fn in_revision(challenge: Revision, file: &str) -> Result<Self, String> {
+        Self::from_plan(&plan_in(challenge, file)?)
+    }
+
+    fn from_plan(plan: &Plan) -> Result<Self, String> {
+        let examination = Examination::new(Design::new(plan)?).decide()?;
         let setup = &examination.design.setup;
 
         let names: Vec<&str> = [Scope::Topic, Scope::Group].map(|scope| setup.names(scope)).concat();
@@ -65,13 +77,17 @@ impl DesignMarks {
 /// # Errors
 /// Returns the mistakes in the file with their locations, or a message that there is no such challenge.
 pub fn plan_of(challenge: &str, file: &str) -> Result<Plan, String> {
-    // `Scenario::built_in` would find a lesson, too.
-    let scenario = if is_challenge(challenge) {
-        Scenario::built_in(challenge)
-    } else {
-        None
-    };
-    let scenario = Rc::new(scenario.ok_or("there is no such challenge")?);
+    plan_in(Revision::current(challenge).ok_or(NO_CHALLENGE)?, file)
+}
+
+/// Builds the run plan for a design file, in that revision of its challenge.
+///
+/// # Errors
+/// Fails like [`plan_of`].
+pub fn plan_in(challenge: Revision, file: &str) -> Result<Plan, String> {
+    // A lesson has revisions, too.
+    let scenario = challenge.scenario().filter(|scenario| scenario.challenge.is_some());
+    let scenario = Rc::new(scenario.ok_or(NO_CHALLENGE)?);
     if file.is_empty() {
         return Ok(Plan::new(scenario));
     }

@@ -1,95 +1,158 @@
 //! Stores a student's work on each assignment.
+//!
+//! The types are stored as JSON in browsers and hand-ins, so the names of their fields must not change. They contain
+//! objects and no arrays, so that the work of two tabs can be merged key by key.
 
+use crate::{Assignment, json_object};
+use partitura_engine::base::ShortMap;
+use partitura_lesson::{NamedAnswer, Scenario};
 use partitura_run::guess::GivenAnswer;
 use serde::{Deserialize, Serialize};
 
-/// A student's work on one assignment. It is stored as JSON in browsers and submissions, so the names of its fields
-/// must not change.
+/// A student's first answer to a question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FirstAnswer {
+    /// The number of the lesson's revision in which the student saw the question.
+    pub revision: u32,
+    /// What the student answered.
+    pub answer: NamedAnswer,
+}
+
+/// A student's work on one assignment.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AssignmentWork {
-    /// The [`Assignment`](crate::Assignment) as text: its comma-separated ids.
+    /// The [key](Assignment::key) of the assignment.
     pub assignment: String,
-    /// The student's first answers, each as lesson id, step index and answer.
-    guesses: Vec<(String, usize, GivenAnswer)>,
-    /// The student's latest designs, each as challenge id and design file.
-    designs: Vec<(String, String)>,
+    /// The assignment that was opened last has the highest number.
+    pub(crate) opened: u64,
+    /// The student's first answers, by `lesson/question`.
+    #[serde(with = "json_object")]
+    guesses: ShortMap<String, FirstAnswer>,
+    /// The files of the student's latest designs, by challenge id.
+    #[serde(with = "json_object")]
+    pub(crate) designs: ShortMap<String, String>,
 }
 
 impl AssignmentWork {
-    /// Returns the student's first answer to the question of a lesson step, if any. `step` counts from 0.
+    /// Returns blank work on an assignment.
+    pub(crate) fn new(assignment: &str) -> Self {
+        Self {
+            assignment: assignment.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the student's first answer to the lesson's question with that [name](partitura_lesson::Ask::name).
     #[must_use]
-    pub fn guess(&self, lesson: &str, step: usize) -> Option<GivenAnswer> {
-        let found = self
-            .guesses
-            .iter()
-            .find(|(id, index, _)| id == lesson && *index == step);
-        found.map(|(.., given)| *given)
+    pub fn guess(&self, lesson: &str, question: &str) -> Option<&FirstAnswer> {
+        self.guesses.get(&format!("{lesson}/{question}"))
+    }
+
+    /// All first answers, each after the id of its lesson and the name of its question.
+    pub(crate) fn guesses(&self) -> impl Iterator<Item = (&str, &str, &FirstAnswer)> {
+        self.guesses.iter().map(|(key, guess)| {
+            let (lesson, question) = key.split_once('/').unwrap_or((key, ""));
+            (lesson, question, guess)
+        })
+    }
+
+    /// Records an answer, unless the question has one.
+    pub(crate) fn note_guess(&mut self, lesson: &str, question: &str, guess: FirstAnswer) {
+        self.guesses.or_insert_with(format!("{lesson}/{question}"), || guess);
     }
 
     /// The file of the design for a challenge.
     #[must_use]
     pub fn design(&self, challenge: &str) -> Option<&str> {
-        self.designs
-            .iter()
-            .find(|(id, _)| id == challenge)
-            .map(|(_, file)| file.as_str())
+        self.designs.get(challenge).map(String::as_str)
+    }
+
+    /// Whether the assignment includes the lesson or challenge `id`, also in place of a merged lesson.
+    fn has_part(&self, id: &str) -> bool {
+        Assignment::names(&self.assignment).any(|name| Assignment::parts_for(name).contains(&id))
     }
 }
 
-/// The work on each assignment that was opened, the latest first.
+/// The work on each assignment that was opened, by the assignment's [key](Assignment::key).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Homework(Vec<AssignmentWork>);
+pub struct Homework(#[serde(with = "json_object")] pub(crate) ShortMap<String, AssignmentWork>);
 
 impl Homework {
     /// Returns the work on `assignment`, or blank work if it was never opened. An empty string means the latest
     /// assignment.
     #[must_use]
     pub fn on(&self, assignment: &str) -> AssignmentWork {
-        let found = self
-            .0
-            .iter()
-            .find(|work| assignment.is_empty() || work.assignment == assignment);
-        found.cloned().unwrap_or_else(|| AssignmentWork {
-            assignment: assignment.to_owned(),
-            ..AssignmentWork::default()
-        })
+        let found = if assignment.is_empty() {
+            self.latest(None)
+        } else {
+            self.0.get(assignment)
+        };
+        found.cloned().unwrap_or_else(|| AssignmentWork::new(assignment))
+    }
+
+    /// Returns the work that was opened last. With a `part`, only the assignments that include it count.
+    fn latest(&self, part: Option<&str>) -> Option<&AssignmentWork> {
+        let candidates = self.0.values().filter(|work| part.is_none_or(|id| work.has_part(id)));
+        candidates.max_by_key(|work| work.opened)
+    }
+
+    fn latest_mut(&mut self, part: Option<&str>) -> Option<&mut AssignmentWork> {
+        let key = self.latest(part)?.assignment.clone();
+        self.0.get_mut(&key)
     }
 
     /// Makes that assignment the latest one.
     pub fn open(&mut self, assignment: &str) {
-        let work = self.on(assignment);
-        self.0.retain(|other| other.assignment != work.assignment);
-        self.0.insert(0, work);
+        let latest = self.on("");
+        if latest.assignment != assignment {
+            let work = self
+                .0
+                .or_insert_with(assignment.to_owned(), || AssignmentWork::new(assignment));
+            work.opened = latest.opened.saturating_add(1);
+        }
     }
 
     /// Forgets the work on the latest assignment, for the next student at this browser.
     pub fn begin_again(&mut self) {
-        if let Some(work) = self.0.first_mut() {
+        if let Some(work) = self.latest_mut(None) {
             work.guesses.clear();
             work.designs.clear();
         }
     }
 
-    /// Returns the work on each assignment that includes the lesson or challenge `id`, the latest first.
-    fn with_part(&mut self, id: &str) -> impl Iterator<Item = &mut AssignmentWork> {
-        self.0
-            .iter_mut()
-            .filter(move |work| work.assignment.split(',').any(|part| part == id))
+    /// Records an answer to a built-in lesson's step (from 0) in every assignment with that lesson. Only the first
+    /// answer counts, even if it was *Show me*.
+    pub fn note_guess(&mut self, lesson: &Scenario, step: usize, given: GivenAnswer) {
+        let ask = lesson.steps.get(step).and_then(|step| step.ask.as_ref());
+        let Some(ask) = ask else { return };
+        let Some(answer) = given.to_named(ask) else { return };
+        let guess = FirstAnswer {
+            revision: lesson.revision,
+            answer,
+        };
+        for work in self.0.values_mut().filter(|work| work.has_part(&lesson.id)) {
+            work.note_guess(&lesson.id, &ask.name, guess.clone());
+        }
     }
 
-    /// Records an answer to a lesson step in every assignment with that lesson. Only the first answer counts, even if
-    /// it was *Show me*.
-    pub fn note_guess(&mut self, lesson: &str, step: usize, given: GivenAnswer) {
-        for work in self.with_part(lesson).filter(|work| work.guess(lesson, step).is_none()) {
-            work.guesses.push((lesson.to_owned(), step, given));
-        }
+    /// Returns the first answers to a lesson in the latest assignment with it, each after the index of its step. An
+    /// answer from another revision is included if this one still has its question and its choice.
+    #[must_use]
+    pub fn first_guesses(&self, lesson: &Scenario) -> Vec<(usize, GivenAnswer)> {
+        let Some(work) = self.latest(Some(&lesson.id)) else {
+            return Vec::new();
+        };
+        let answered = lesson.questions().filter_map(|(step, ask)| {
+            let guess = work.guess(&lesson.id, &ask.name)?;
+            Some((step, GivenAnswer::from_named(&guess.answer, ask)?))
+        });
+        answered.collect()
     }
 
     /// Stores `file` as the design for `challenge`, in the latest assignment that includes the challenge.
     pub fn note_design(&mut self, challenge: &str, file: String) {
-        if let Some(work) = self.with_part(challenge).next() {
-            work.designs.retain(|(id, _)| id != challenge);
-            work.designs.push((challenge.to_owned(), file));
+        if let Some(work) = self.latest_mut(Some(challenge)) {
+            work.designs.insert(challenge.to_owned(), file);
         }
     }
 }

@@ -10,20 +10,23 @@ mod best_design;
 mod design_marks;
 mod homework;
 mod incident;
+mod json_object;
 mod marking;
 mod mock;
 mod packing;
 pub mod ready_class;
+mod row_notes;
 mod sheet;
 mod submission;
 #[cfg(test)]
 mod tests;
+mod unversioned;
 
 pub use address::ClassPage;
 pub use assignment::{Assignment, is_challenge, title_of};
 pub use best_design::{best_choices, best_design};
-pub use design_marks::{DesignMarks, plan_of};
-pub use homework::{AssignmentWork, Homework};
+pub use design_marks::{DesignMarks, plan_in, plan_of};
+pub use homework::{AssignmentWork, FirstAnswer, Homework};
 pub use incident::{
     CauseFacts, Evidence, Fix, FixFacts, FixMark, FixOutcome, Incident, IncidentRun, Inspection, LagCause, LagChart,
     Observation, OnCallMemory,

@@ -3,7 +3,7 @@
 
 use crate::{Assignment, DesignMarks, StudentSubmission, is_challenge};
 use partitura_format::counted;
-use partitura_lesson::{Scenario, Solution};
+use partitura_lesson::{Revision, Scenario, Solution};
 use std::rc::Rc;
 
 /// A warning for teachers about which parts of a submission can be forged.
@@ -13,9 +13,16 @@ pub const FORGERY: &str = "Names and guesses can be forged, and a design can be 
 /// A design that one or more students have submitted.
 #[derive(Debug, Clone, PartialEq)]
 struct SubmittedDesign {
-    challenge: &'static str,
+    challenge: Revision,
     file: String,
     marks: Option<Result<Rc<DesignMarks>, String>>,
+}
+
+/// A revision of a lesson, with the right answer for each of its steps.
+#[derive(Debug, PartialEq)]
+pub(crate) struct SolvedLesson {
+    pub(crate) lesson: Scenario,
+    pub(crate) solutions: Vec<Solution>,
 }
 
 /// The grading of one class's submissions.
@@ -27,7 +34,9 @@ pub struct Marking {
     pub problems: Vec<String>,
     /// The lessons and challenges of all submitted assignments.
     pub(crate) parts: Assignment,
-    pub(crate) lessons: Vec<Rc<(Scenario, Vec<Solution>)>>,
+    /// The revisions of those parts that students were given or have guessed in.
+    revisions: Vec<Revision>,
+    lessons: Vec<Rc<SolvedLesson>>,
     designs: Vec<SubmittedDesign>,
 }
 
@@ -68,52 +77,78 @@ impl Marking {
 
     /// Adds a submission, with the lessons and challenges of its assignment. Its designs are queued for simulation.
     fn take(&mut self, hand_in: StudentSubmission) {
-        let Assignment(part_ids) = Assignment::parse(&hand_in.work.assignment).unwrap_or_default();
-        for id in part_ids {
-            self.parts.add(id);
+        for &part in &hand_in.parts {
+            self.add_revision(part);
             // Students who hand in the same file share one simulation.
-            if let Some(file) = hand_in.work.design(id)
-                && is_challenge(id)
-                && self.find(id, file).is_none()
+            if let Some(file) = hand_in.work.design(part.id())
+                && is_challenge(part.id())
+                && self.find(part, file).is_none()
             {
                 self.designs.push(SubmittedDesign {
-                    challenge: id,
+                    challenge: part,
                     file: file.to_owned(),
                     marks: None,
                 });
             }
         }
+        // A lesson may have changed between a guess and the hand-in.
+        for (lesson, _, guess) in hand_in.work.guesses() {
+            if let Some(revision) = Revision::find(lesson, guess.revision) {
+                self.add_revision(revision);
+            }
+        }
         self.submissions.push(Rc::new(hand_in));
     }
 
-    fn find(&self, challenge: &str, file: &str) -> Option<usize> {
+    fn add_revision(&mut self, revision: Revision) {
+        self.parts.add(revision.id());
+        if !self.revisions.contains(&revision) {
+            self.revisions.push(revision);
+        }
+    }
+
+    /// Returns the revisions of a lesson or challenge that the class has worked on, the newest first.
+    pub(crate) fn revisions_of(&self, id: &str) -> Vec<Revision> {
+        let mut revisions = self.revisions.clone();
+        revisions.retain(|revision| revision.id() == id);
+        tiny_sort::stable::sort_by_key(&mut revisions, |revision| u32::MAX - revision.number());
+        revisions
+    }
+
+    /// Returns that revision of a lesson, once its solutions have been supplied.
+    pub(crate) fn solved(&self, id: &str, revision: u32) -> Option<&SolvedLesson> {
+        let mut lessons = self.lessons.iter().map(Rc::as_ref);
+        lessons.find(|solved| solved.lesson.id == id && solved.lesson.revision == revision)
+    }
+
+    fn find(&self, challenge: Revision, file: &str) -> Option<usize> {
         self.designs
             .iter()
             .position(|one| one.challenge == challenge && one.file == file)
     }
 
-    /// Returns the ids of the assigned lessons whose solutions have not been supplied yet.
+    /// Returns the revisions of lessons whose solutions have not been supplied yet.
     #[must_use]
-    pub fn unsolved(&self) -> Vec<&'static str> {
-        let mut ids = self.parts.lessons();
-        ids.retain(|id| self.lessons.iter().all(|solved| solved.0.id != *id));
-        ids
+    pub fn unsolved(&self) -> Vec<Revision> {
+        let mut lessons = self.revisions.clone();
+        lessons.retain(|one| !is_challenge(one.id()) && self.solved(one.id(), one.number()).is_none());
+        lessons
     }
 
     /// Stores a lesson with its [solutions](Scenario::solutions), so that its guesses can be graded.
     pub fn solve(&mut self, lesson: Scenario, solutions: Vec<Solution>) {
-        self.lessons.push(Rc::new((lesson, solutions)));
+        self.lessons.push(Rc::new(SolvedLesson { lesson, solutions }));
     }
 
-    /// Returns the challenge id and the file of each submitted design that has not been simulated yet.
+    /// Returns the challenge and the file of each submitted design that has not been simulated yet.
     #[must_use]
-    pub fn unplayed(&self) -> Vec<(&'static str, String)> {
+    pub fn unplayed(&self) -> Vec<(Revision, String)> {
         let waiting = self.designs.iter().filter(|one| one.marks.is_none());
         waiting.map(|one| (one.challenge, one.file.clone())).collect()
     }
 
-    /// Stores the result of [`DesignMarks::new`] for a submitted design.
-    pub fn mark(&mut self, challenge: &str, file: &str, marks: Result<DesignMarks, String>) {
+    /// Stores the result of [`DesignMarks::in_revision`] for a submitted design.
+    pub fn mark(&mut self, challenge: Revision, file: &str, marks: Result<DesignMarks, String>) {
         if let Some(index) = self.find(challenge, file) {
             self.designs[index].marks = Some(marks.map(Rc::new));
         }
@@ -124,9 +159,9 @@ impl Marking {
     pub(crate) fn marks_of(
         &self,
         hand_in: &StudentSubmission,
-        challenge: &str,
+        challenge: Revision,
     ) -> Option<&Result<Rc<DesignMarks>, String>> {
-        self.designs[self.find(challenge, hand_in.work.design(challenge)?)?]
+        self.designs[self.find(challenge, hand_in.design_for(challenge)?)?]
             .marks
             .as_ref()
     }

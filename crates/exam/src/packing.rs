@@ -11,7 +11,7 @@ const MAX_BYTES: usize = 500_000;
 
 /// Encodes a value for a link: as JSON, compressed with zlib, in URL-safe Base64.
 pub fn pack(value: &impl Serialize) -> String {
-    let json = serde_json::to_vec(value).expect("invariant packs-as-json: no packed type has a map");
+    let json = serde_json::to_vec(value).expect("invariant packs-as-json: each map has texts as keys");
     BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec_zlib(&json, 6))
 }
 

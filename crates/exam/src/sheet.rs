@@ -1,10 +1,11 @@
 //! The grades of a class as a table: a row for each student, and a column for each question and requirement.
 
-use crate::{Assignment, DesignMarks, Marking, is_challenge};
+use crate::marking::SolvedLesson;
+use crate::{Assignment, DesignMarks, FirstAnswer, Marking, is_challenge, row_notes};
 use partitura_format::{listed, listed_up_to};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::Challenge;
-use partitura_lesson::{Scenario, Solution};
+use partitura_lesson::{Revision, Solution};
 use partitura_run::guess::{GivenAnswer, Guess};
 use std::rc::Rc;
 
@@ -56,7 +57,7 @@ pub struct MarkColumn {
 pub struct MarkRow {
     /// The name that the student typed.
     pub name: String,
-    /// Remarks on duplicate names and identical designs, and on why a design cannot be simulated.
+    /// Remarks on duplicate names and identical designs, and on what could not be marked.
     pub notes: Vec<String>,
 }
 
@@ -137,78 +138,77 @@ impl MarkSheet {
     /// Builds the table from the grading so far.
     #[must_use]
     pub fn new(marking: &Marking) -> Self {
-        let rows = marking.submissions.iter().enumerate().map(|(row, submission)| {
-            let earlier = &marking.submissions[..row];
-            let namesake = earlier.iter().position(|other| other.name == submission.name);
-            MarkRow {
-                name: submission.name.clone(),
-                notes: Vec::from_iter(namesake.map(|first| format!("The same name as no. {}.", first + 1))),
-            }
+        let rows = marking.submissions.iter().enumerate().map(|(row, submission)| MarkRow {
+            name: submission.name.clone(),
+            notes: row_notes::on_hand_in(marking, row),
         });
         let mut sheet = Self {
             rows: rows.collect(),
             columns: Vec::new(),
         };
-        // A part is the id of a lesson, which comes with its solutions, or of a challenge.
         let Assignment(parts) = &marking.parts;
         for &part in parts {
-            let solved_lesson = marking.lessons.iter().find(|solved| {
-                let (lesson, _solutions) = solved.as_ref();
-                lesson.id == part
-            });
-            if let Some(solved) = solved_lesson {
-                sheet.add_lesson(marking, part, solved);
-            } else if is_challenge(part)
-                && let Some(challenge) = Scenario::built_in(part).and_then(|own| own.challenge)
-            {
-                sheet.add_challenge(marking, part, &challenge);
+            if !is_challenge(part) {
+                sheet.add_lesson(marking, part);
+                continue;
+            }
+            // Another revision of a challenge is another task, so each has its own columns.
+            for revision in marking.revisions_of(part) {
+                if let Some(challenge) = revision.scenario().and_then(|own| own.challenge) {
+                    sheet.add_challenge(marking, revision, &challenge);
+                }
             }
         }
         sheet
     }
 
-    /// Adds a column for each question of a lesson.
-    fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
-        for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
-            // Skip a step without a question, and a question that has no solution because all its actions fail.
-            let Some(ask) = step.ask.as_ref().filter(|_| *solution != Solution::Nothing) else {
-                continue;
-            };
-            // The mark has the text of the guess only if that is wrong. There is no mark if the student gave no answer,
-            // or if no answer is right.
-            let mark = |given: GivenAnswer| {
-                let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
-                Some(if verdict.right? {
-                    Mark::Guess(None)
-                } else {
-                    Mark::Guess(Some(verdict.given?))
-                })
-            };
-            let marks = marking.submissions.iter().map(|submission| {
-                submission
-                    .work
-                    .guess(part, index)
-                    .and_then(mark)
-                    .unwrap_or(Mark::Missing)
-            });
-            self.columns.push(MarkColumn {
-                part,
-                index,
-                kind: ColumnKind::Question,
-                title: ask.question.to_string(),
-                marks: marks.collect(),
-            });
+    /// Adds a column for each question of a lesson that a student was given or has answered. A question has one column
+    /// for all revisions, because its name stands for one meaning.
+    fn add_lesson(&mut self, marking: &Marking, part: &'static str) {
+        let revisions = marking.revisions_of(part);
+        let solved = revisions.iter().map(|revision| marking.solved(part, revision.number()));
+        let Some(solved) = solved.collect::<Option<Vec<_>>>() else {
+            return;
+        };
+
+        let mut names = Vec::new();
+        for (revision, SolvedLesson { lesson, solutions }) in revisions.iter().zip(solved) {
+            for (index, ask) in lesson.questions() {
+                // A question has no solution if all its actions fail.
+                let has_solution = solutions.get(index).is_some_and(|one| *one != Solution::Nothing);
+                let was_asked = marking.submissions.iter().any(|submission| {
+                    let guess = submission.work.guess(part, &ask.name);
+                    submission.parts.contains(revision) || guess.is_some_and(|guess| guess.revision == lesson.revision)
+                });
+                if !has_solution || !was_asked || names.contains(&&ask.name) {
+                    continue;
+                }
+                names.push(&ask.name);
+                let marks = marking.submissions.iter().map(|submission| {
+                    let guess = submission.work.guess(part, &ask.name);
+                    let mark = guess.and_then(|guess| mark_guess(marking, part, &ask.name, guess));
+                    mark.unwrap_or(Mark::Missing)
+                });
+                self.columns.push(MarkColumn {
+                    part,
+                    index,
+                    kind: ColumnKind::Question,
+                    title: ask.question.to_string(),
+                    marks: marks.collect(),
+                });
+            }
         }
     }
 
     /// Adds a column for each requirement of a challenge, and one for the objections. Notes identical designs, and
     /// those that cannot be played.
-    fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
+    fn add_challenge(&mut self, marking: &Marking, revision: Revision, challenge: &Challenge) {
+        let part = revision.id();
         // The result of each student's design: `None` if there is no design, or if it has not been simulated yet.
         let played: Vec<_> = marking
             .submissions
             .iter()
-            .map(|submission| marking.marks_of(submission, part))
+            .map(|submission| marking.marks_of(submission, revision))
             .collect();
         let titles = challenge
             .requirements
@@ -227,7 +227,7 @@ impl MarkSheet {
                     },
                     Some(Ok(marks)) if marks.verdicts[index].state == RequirementState::Met => Mark::Right,
                     Some(Ok(marks)) => Mark::Failed(marks.clone()),
-                    None if submission.work.design(part).is_some() => Mark::Waiting,
+                    None if submission.design_for(revision).is_some() => Mark::Waiting,
                     None | Some(Err(_)) => Mark::Missing,
                 });
             self.columns.push(MarkColumn {
@@ -325,6 +325,18 @@ impl MarkSheet {
         }
         String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
     }
+}
+
+/// Marks a guess against the revision in which it was made. `None` if the student gave no answer, or if the guess does
+/// not fit its question.
+fn mark_guess(marking: &Marking, lesson: &str, question: &str, guess: &FirstAnswer) -> Option<Mark> {
+    let solved = marking.solved(lesson, guess.revision)?;
+    let (step, ask) = solved.lesson.question_named(question)?;
+    let given = GivenAnswer::from_named(&guess.answer, ask)?;
+    let verdict = Guess::solved(step, given, *solved.solutions.get(step)?).verdict(ask)?;
+    // The mark has the text of the guess only if that is wrong.
+    let wrong = if verdict.right? { None } else { Some(verdict.given?) };
+    Some(Mark::Guess(wrong))
 }
 
 /// Escapes a cell against formula injection. A spreadsheet detects a formula by the first character, and in some

@@ -2,39 +2,103 @@
 //! link.
 
 use crate::address::unescaped;
-use crate::{Assignment, AssignmentWork, ClassPage, pack, unpack};
+use crate::assignment::merge_note;
+use crate::{Assignment, AssignmentWork, ClassPage, pack, unpack, unversioned};
+use partitura_format::{listed_up_to, shortened};
+use partitura_lesson::{MovedLesson, Revision};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 const START: &str = "#hand-in;";
+/// The maximum number of things that one note lists.
+pub(crate) const MAX_IN_NOTE: usize = 5;
+
+/// The JSON in the link. The names of its fields must not change.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct HandIn {
+    pub(crate) format: u64,
+    pub(crate) name: String,
+    /// The id and the revision of each lesson and challenge, as the student's page had them.
+    pub(crate) revisions: Vec<(String, u32)>,
+    pub(crate) work: AssignmentWork,
+}
+
+impl HandIn {
+    /// The version of the format.
+    pub(crate) const FORMAT: u64 = 1;
+}
 
 /// A student's submission for an assignment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StudentSubmission {
     /// The student's name: one line of at most [`StudentSubmission::MAX_NAME`] characters.
     pub name: String,
     /// The student's first guesses and designs.
     pub work: AssignmentWork,
+    /// The lessons and challenges of the assignment, in the revisions that the student was given.
+    pub(crate) parts: Vec<Revision>,
+    /// Remarks on the parts that are merged or unknown.
+    pub(crate) notes: Vec<String>,
+    /// The lesson of each guess that could not be read as an answer to one of its questions.
+    pub(crate) unfit_guesses: Vec<String>,
 }
 
 impl StudentSubmission {
     /// The maximum length of a name, in characters.
     pub const MAX_NAME: usize = 60;
 
-    /// Creates a submission with a sanitised name. Returns `None` if the name is blank.
+    /// Creates a submission for today's lessons, with a sanitised name. Returns `None` if the name is blank.
     #[must_use]
     pub fn new(name: &str, work: AssignmentWork) -> Option<Self> {
+        let Assignment(ids) = Assignment::parse(&work.assignment).unwrap_or_default();
+        Some(Self {
+            parts: ids.into_iter().filter_map(Revision::current).collect(),
+            ..Self::without_parts(name, work)?
+        })
+    }
+
+    fn without_parts(name: &str, mut work: AssignmentWork) -> Option<Self> {
         let name = plain_name(name);
         if name.is_empty() {
             return None;
         }
-        Some(Self { name, work })
+        // The same work must give the same link, whichever assignments were opened in between.
+        work.opened = 0;
+        Some(Self {
+            name,
+            work,
+            parts: Vec::new(),
+            notes: Vec::new(),
+            unfit_guesses: Vec::new(),
+        })
+    }
+
+    /// The revision of a lesson or challenge that the student was given. `None` if it is not in the assignment.
+    #[must_use]
+    pub fn revision_of(&self, id: &str) -> Option<Revision> {
+        self.parts.iter().copied().find(|part| part.id() == id)
+    }
+
+    /// The file of the student's design, if the student was given that revision of the challenge.
+    pub(crate) fn design_for(&self, challenge: Revision) -> Option<&str> {
+        if !self.parts.contains(&challenge) {
+            return None;
+        }
+        self.work.design(challenge.id())
     }
 
     /// Returns the URL fragment that holds the submission, with the `#`. A browser never sends a fragment to a server.
     #[must_use]
     pub fn fragment(&self) -> String {
         let name: String = form_urlencoded::byte_serialize(self.name.replace([';', '#'], " ").as_bytes()).collect();
-        ClassPage::HandIn(format!("{name};{}", pack(self))).to_string()
+        let revisions = self.parts.iter().map(|part| (part.id().to_owned(), part.number()));
+        let hand_in = HandIn {
+            format: HandIn::FORMAT,
+            name: self.name.clone(),
+            revisions: revisions.collect(),
+            work: self.work.clone(),
+        };
+        ClassPage::HandIn(format!("{name};{}", pack(&hand_in))).to_string()
     }
 
     /// Parses every submission link in `text`. A broken one gives an error such as `line 3 (Anna): …`, and so do other
@@ -70,11 +134,60 @@ impl StudentSubmission {
     }
 
     fn read(rest: &str) -> Result<Self, String> {
-        let read = rest.split_once(';').and_then(|(_, packed)| unpack(packed));
-        let Self { name, work } = read.ok_or("the link is cut off, or a character is wrong")?;
-        Assignment::parse(&work.assignment)?;
-        Ok(Self::new(&name, work).ok_or("it has no name")?)
+        const DAMAGED: &str = "the link is cut off, or a character is wrong";
+        let json: Option<Value> = rest.split_once(';').and_then(|(_, packed)| unpack(packed));
+        let json = json.ok_or(DAMAGED)?;
+        let (hand_in, unfit_guesses) = match json["format"].as_u64() {
+            None => unversioned::hand_in(&json).ok_or(DAMAGED)?,
+            Some(HandIn::FORMAT) => (serde_json::from_value(json).map_err(|_| DAMAGED)?, Vec::new()),
+            Some(_) => return Err("it is from a newer Partitura, so update this one".to_owned()),
+        };
+
+        let mut submission = Self::without_parts(&hand_in.name, hand_in.work).ok_or("it has no name")?;
+        submission.unfit_guesses = unfit_guesses;
+        submission.find_parts(&hand_in.revisions);
+        Ok(submission)
     }
+
+    /// Finds the revisions that the hand-in lists, and notes those that this build does not have.
+    fn find_parts(&mut self, revisions: &[(String, u32)]) {
+        let mut unknown = Vec::new();
+        for (id, number) in revisions {
+            if let Some(revision) = Revision::find(id, *number) {
+                self.add_part(revision);
+            } else if let Some(merged) = MovedLesson::find(id) {
+                // It was merged before any revision was kept, and so into the first revisions of its successors.
+                for successor in merged.successors() {
+                    self.add_part(Revision::find(successor, Revision::FIRST).expect("invariant scenario-is-valid"));
+                }
+                let note = merge_note(merged);
+                if !self.notes.contains(&note) {
+                    self.notes.push(note);
+                }
+            } else if Revision::current(id).is_some() {
+                unknown.push(format!("revision {number} of {id}"));
+            } else {
+                unknown.push(shown_id(id));
+            }
+        }
+        if !unknown.is_empty() {
+            let unknown = listed_up_to(MAX_IN_NOTE, unknown);
+            self.notes.push(format!(
+                "Not marked, because this Partitura does not have it: {unknown}."
+            ));
+        }
+    }
+
+    fn add_part(&mut self, revision: Revision) {
+        if self.revision_of(revision.id()).is_none() {
+            self.parts.push(revision);
+        }
+    }
+}
+
+/// Makes an id from a hand-in safe to show, and short.
+pub(crate) fn shown_id(id: &str) -> String {
+    plain(&shortened(id, 40))
 }
 
 /// Replaces control characters and bidirectional overrides with spaces, so that the text cannot control a terminal or

@@ -1,17 +1,17 @@
 use super::*;
 use partitura_engine::base::Random;
-use partitura_lesson::Scenario;
 use partitura_lesson::practice::{COMMON, PracticeMemory, QuestionBank};
+use partitura_lesson::{Answers, Revision, Scenario};
 use partitura_run::guess::GivenAnswer;
+use serde_json::{Value, json};
 
 const GOOD: &str = include_str!("../../judge/tests/designs/payments/pass-retry-in-place.toml");
 
 fn link(name: &str, guesses: &[GivenAnswer], design: &str) -> String {
     let mut homework = Homework::default();
     homework.open("poison-record,payments");
-    guesses
-        .iter()
-        .for_each(|given| homework.note_guess("poison-record", 1, *given));
+    let lesson = Scenario::built_in("poison-record").unwrap();
+    guesses.iter().for_each(|given| homework.note_guess(&lesson, 1, *given));
     homework.note_design("payments", design.to_owned());
     format!(
         "https://example.org/{}",
@@ -25,10 +25,138 @@ fn marking(text: &str) -> Marking {
     marking
 }
 
+/// Plays all that the hand-ins in `text` need, and returns their marks.
+fn marked(text: &str) -> MarkSheet {
+    let mut marking = marking(text);
+    assert_eq!(marking.problems, [""; 0]);
+    for revision in marking.unsolved() {
+        let lesson = revision.scenario().unwrap();
+        marking.solve(lesson.clone(), lesson.solutions());
+    }
+    for (challenge, file) in marking.unplayed() {
+        marking.mark(challenge, &file, DesignMarks::in_revision(challenge, &file));
+    }
+    MarkSheet::new(&marking)
+}
+
+fn packed(json: &Value) -> String {
+    format!("#hand-in;Anna;{}", pack(json))
+}
+
+fn cells(sheet: &MarkSheet) -> Vec<String> {
+    sheet.columns.iter().map(|column| column.cell_text(0)).collect()
+}
+
+#[test]
+fn an_unversioned_hand_in_is_marked_as_far_as_it_fits() {
+    let guesses = json!([
+        ["salting", 1, { "Choice": 0 }],
+        ["salting", 2, { "Choice": 0 }],
+        ["salting", 3, { "Number": 7 }],
+        ["compound-keys", 1, { "Choice": 1 }],
+    ]);
+    let work = json!({ "assignment": "compound-keys,pepper\u{7},salting", "guesses": guesses, "designs": [] });
+    let sheet = marked(&packed(&json!({ "name": "Anna", "work": work })));
+    assert_eq!(cells(&sheet), ["guessed: lamp + a random number", "no answer"]);
+    assert_eq!(
+        sheet.rows[0].notes,
+        [
+            "The lesson compound-keys is now a part of salting.",
+            "Not marked, because this Partitura does not have it: pepper .",
+            "Not marked, because no question fits: 1 answer in compound-keys and 2 answers in salting.",
+        ]
+    );
+}
+
+#[test]
+fn a_hand_in_from_a_newer_version_is_marked_as_far_as_it_is_known() {
+    let guess = |revision: u32, choice: &str| json!({ "revision": revision, "answer": { "choice": choice } });
+    let guesses = json!({
+        "salting/billing-cannot-get-faster-and": guess(1, "pepper"),
+        "salting/two-orders-for-book-get": guess(1, "yes"),
+        "broker-dies/what-now": guess(999, "yes"),
+    });
+    let mut hand_in = json!({
+        "format": 1,
+        "name": "Anna",
+        "revisions": [["salting", 1], ["broker-dies", 999]],
+        "work": { "assignment": "salting,broker-dies", "opened": 0, "guesses": guesses, "designs": {} },
+    });
+    let sheet = marked(&packed(&hand_in));
+    assert_eq!(cells(&sheet), ["no answer", "guessed: Yes"]);
+    assert_eq!(
+        sheet.rows[0].notes,
+        [
+            "Not marked, because this Partitura does not have it: revision 999 of broker-dies.",
+            "Not marked, because no question fits: 1 answer in broker-dies and 1 answer in salting.",
+        ]
+    );
+    hand_in["format"] = json!(2);
+    assert_eq!(
+        marking(&packed(&hand_in)).problems,
+        ["chat.txt, line 1 (Anna): it is from a newer Partitura, so update this one."]
+    );
+}
+
+#[test]
+fn an_assignment_follows_merged_lessons_and_keeps_its_work() {
+    let text = "celebrity-ad,,salting,celebrity-ad";
+    assert_eq!(Assignment::parse(text).unwrap().0, ["hot-partition", "salting"]);
+    assert_eq!(
+        Assignment::merge_notes(text),
+        ["The lesson celebrity-ad is now a part of hot-partition and salting."]
+    );
+    assert_eq!(Assignment::key(text), "celebrity-ad,salting");
+
+    let mut homework = Homework::default();
+    homework.open("celebrity-ad");
+    let lesson = Scenario::built_in("salting").unwrap();
+    let (step, _) = lesson.questions().next().unwrap();
+    homework.note_guess(&lesson, step, GivenAnswer::Choice(1));
+    assert_eq!(homework.first_guesses(&lesson), [(step, GivenAnswer::Choice(1))]);
+}
+
+#[test]
+fn a_guess_follows_its_names_into_a_rearranged_lesson() {
+    let first = Revision::find("salting", 1).unwrap().scenario().unwrap();
+    let mut homework = Homework::default();
+    homework.open("salting");
+    homework.note_guess(&first, 1, GivenAnswer::Choice(0));
+
+    let mut rearranged = first.clone();
+    rearranged.steps.insert(0, first.steps[0].clone());
+    let Answers::Choices(choices) = &mut rearranged.steps[2].ask.as_mut().unwrap().answers else {
+        panic!("the question has choices");
+    };
+    choices.reverse();
+    assert_eq!(homework.first_guesses(&rearranged), [(2, GivenAnswer::Choice(2))]);
+}
+
+#[test]
+fn unversioned_homework_loses_only_the_entry_that_cannot_be_read() {
+    let latest = json!({ "assignment": "salting", "guesses": [["salting", 3, { "Choice": 1 }]], "designs": [] });
+    let older = json!({ "assignment": "payments", "guesses": [], "designs": [["payments", "x"]] });
+    let (homework, is_whole) = Homework::from_unversioned(&json!([latest, older]));
+    let guesses = json!({ "salting/two-orders-for-book-get": { "revision": 1, "answer": { "choice": "no" } } });
+    let stored = json!({
+        "salting": { "assignment": "salting", "opened": 2, "guesses": guesses, "designs": {} },
+        "payments": { "assignment": "payments", "opened": 1, "guesses": {}, "designs": { "payments": "x" } },
+    });
+    assert_eq!((json!(homework), is_whole), (stored.clone(), true));
+    assert_eq!(serde_json::from_value::<Homework>(stored).unwrap(), homework);
+    assert_eq!(homework.on("").assignment, "salting");
+
+    let mut damaged = latest;
+    damaged["guesses"] = json!([["salting", 1, { "Essay": "" }], ["salting", 3, { "Choice": 1 }]]);
+    let (rest, is_whole) = Homework::from_unversioned(&json!([7, older]));
+    assert_eq!((rest.on("").design("payments"), is_whole), (Some("x"), false));
+    assert_eq!(Homework::from_unversioned(&json!([damaged, older])), (homework, false));
+}
+
 #[test]
 fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     let careless = GOOD.replace("sink.dedup = \"on\"", "");
-    let mut marking = marking(
+    let sheet = marked(
         &[
             link("Anna", &[GivenAnswer::Choice(1)], GOOD),
             link("Ben", &[GivenAnswer::Choice(0), GivenAnswer::Choice(1)], &careless),
@@ -46,14 +174,6 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
         ]
         .join("\n"),
     );
-    for id in marking.unsolved() {
-        let lesson = Scenario::built_in(id).unwrap();
-        marking.solve(lesson.clone(), lesson.solutions());
-    }
-    for (id, file) in marking.unplayed() {
-        marking.mark(id, &file, DesignMarks::new(id, &file));
-    }
-    let sheet = MarkSheet::new(&marking);
     let signs = |row: usize| {
         sheet
             .columns

@@ -6,7 +6,7 @@ use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::{Cluster, Report};
 use partitura_judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::{Scenario, ScenarioErrors, Solution};
+use partitura_lesson::{Revision, Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
 use partitura_run::link::{Link, Origin};
 use partitura_run::metric_change::MetricChange;
@@ -42,8 +42,9 @@ pub enum Job {
     FindRisks(SentDesign),
     /// Plays a lesson file to find the answers to its questions. The reply is [`JobReply::Solutions`].
     Solve(String),
-    /// Grades a design, given the id of its challenge and the text of its file. The reply is [`JobReply::Marks`].
-    Mark(String, String),
+    /// Grades a design, given the id and the revision of its challenge, and the text of its file. The reply is
+    /// [`JobReply::Marks`].
+    Mark(String, u32, String),
     /// Plays the designs of a mock interview, and its follow-ups. The reply is [`JobReply::MockRuns`].
     FollowUp(MockSubmission),
 }
@@ -178,7 +179,10 @@ impl JobRunner {
             Job::Import(text) => Ok(JobReply::Report(Report::new(&read_cluster(text)?))),
             Job::OpenTopic(text, topic) => read_cluster(text)?.link_to(topic).map(JobReply::Link),
             Job::Solve(file) => Ok(JobReply::Solutions(parse_clip(file)?.solutions())),
-            Job::Mark(challenge, file) => DesignMarks::new(challenge, file).map(JobReply::Marks),
+            Job::Mark(id, revision, file) => {
+                let challenge = Revision::find(id, *revision).ok_or("there is no such challenge")?;
+                DesignMarks::in_revision(challenge, file).map(JobReply::Marks)
+            }
             Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
             Job::FindRisks(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {

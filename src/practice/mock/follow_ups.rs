@@ -9,7 +9,7 @@ use crate::context::{Pace, RunContext, use_run};
 use crate::practice::progress::ProgressHandle;
 use crate::site::{heading, problem};
 use crate::worker;
-use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage, MockSubmission};
+use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage, MockSubmission, plan_of};
 use partitura_judge::FollowUp;
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;
@@ -90,7 +90,10 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
     } = &all[index];
     let watch = replay.clone().map(|replay| {
         let own = interview.clone();
-        context.callback(move |context, _| watch_design(context, &own.challenge, &own.design, &replay, PathId::Mock))
+        context.callback(move |context, _| {
+            let design = plan_of(&own.challenge, &own.design);
+            watch_design(context, design, &replay, PathId::Mock);
+        })
     });
     let choice = |(choice, label): (usize, &String)| {
         let commit = changing(context, move |interview, event: MouseEvent| {
