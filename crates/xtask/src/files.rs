@@ -1,7 +1,8 @@
-//! The files of the project, as git knows them.
+//! The files of the project, as git knows them, and the checksum of a file.
 
 use crate::Outcome;
 use crate::run::{enter_project, read};
+use sha2::{Digest, Sha256};
 use std::path::Path;
 use std::process::Command;
 
@@ -14,4 +15,12 @@ pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
     let list = read(git.args(patterns)).ok_or("The files are listed by git, which is missing, or this is no clone.")?;
     let existing = list.lines().filter(|path| Path::new(path).is_file());
     Ok(existing.map(str::to_owned).collect())
+}
+
+/// Returns the SHA-256 of a file's content, in lowercase hex.
+pub(crate) fn sha256(content: &[u8]) -> String {
+    Sha256::digest(content)
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect()
 }

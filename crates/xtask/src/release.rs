@@ -1,9 +1,9 @@
 //! `release`: builds the files that are attached to a release. The workflow runs each step on a different machine.
 
+use crate::files::sha256;
 use crate::run::{cargo, run, say};
 use crate::tools::{self, CARGO_ABOUT};
 use crate::{Outcome, build};
-use sha2::{Digest, Sha256};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::path::Path;
 use std::process::Command;
@@ -97,8 +97,7 @@ fn write_checksums(folder: &Path) -> io::Result<()> {
     for file in walkdir::WalkDir::new(folder).min_depth(1).sort_by_file_name() {
         let file = file?;
         if file.file_name() != CHECKSUMS {
-            let digest = Sha256::digest(fs::read(file.path())?);
-            list.extend(digest.iter().map(|byte| format!("{byte:02x}")));
+            list += &sha256(&fs::read(file.path())?);
             list += &format!("  {}\n", file.file_name().display());
         }
     }

@@ -1,9 +1,11 @@
 //! Finds or installs the programs that build and test the page. They are installed into `.tools`, which git ignores.
 
+mod archives;
 mod download;
 
 use crate::Outcome;
 use crate::run::{cargo, find, read, run, say};
+use archives::ToolArchive;
 use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{self, Path, PathBuf};
@@ -19,8 +21,8 @@ pub(crate) struct Tool {
     version: &'static str,
     /// A later release series, such as `0.22.`, that is used if it is already on the PATH.
     newer_series: Option<&'static str>,
-    /// Returns the URL of the makers' own build of a version, for this computer.
-    release_url: fn(&str) -> Option<String>,
+    /// The makers' own builds of this version. Nothing is downloaded directly on a platform without one.
+    archives: &'static [ToolArchive<'static>],
     /// How long the tool takes to compile on two cores, as text for a message.
     build_time: &'static str,
     /// The crates in which the tool spends its time. Only these are optimised when the tool is built from source.
@@ -34,7 +36,7 @@ pub(crate) const TRUNK: Tool = Tool {
     package: "trunk",
     version: "0.21.14", // 0.22 needs a newer Rust to compile than this project does
     newer_series: Some("0.22."),
-    release_url: download::trunk_url,
+    archives: archives::TRUNK,
     build_time: "about three minutes",
     hot_crates: &[],
     features: "",
@@ -46,7 +48,7 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     package: "wasm-bindgen-cli",
     version: "0.2.128",
     newer_series: None,
-    release_url: download::wasm_bindgen_url,
+    archives: archives::WASM_BINDGEN,
     build_time: "about two minutes",
     // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
@@ -59,7 +61,7 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     package: "geckodriver",
     version: "0.37.1",
     newer_series: None,
-    release_url: |_| None,
+    archives: &[],
     build_time: "a few minutes",
     hot_crates: &[],
     features: "",
@@ -70,7 +72,7 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     package: "cargo-mutants",
     version: "27.1.0",
     newer_series: None,
-    release_url: |_| None,
+    archives: &[],
     build_time: "about two minutes",
     hot_crates: &[],
     features: "",
@@ -81,7 +83,7 @@ pub(crate) const CARGO_DENY: Tool = Tool {
     package: "cargo-deny",
     version: "0.19.0",
     newer_series: None,
-    release_url: |_| None,
+    archives: &[],
     build_time: "a few minutes",
     hot_crates: &[],
     features: "",
@@ -92,7 +94,7 @@ pub(crate) const CARGO_ABOUT: Tool = Tool {
     package: "cargo-about",
     version: "0.9.3",
     newer_series: None,
-    release_url: |_| None,
+    archives: &[],
     build_time: "a few minutes",
     hot_crates: &["spdx"],
     features: "cli",
@@ -110,9 +112,9 @@ pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
         println!("Using {}", file.display());
         return Ok(file);
     }
-    if let Some(url) = (tool.release_url)(version) {
+    if let Some(archive) = tool.archive() {
         say(&format!("Downloading {program} {version} from its makers"));
-        match tool.download(&url, &tool.root()) {
+        match tool.download(archive, &tool.root()) {
             Ok(file) => return Ok(file),
             Err(problem) => println!("{problem}"),
         }
@@ -134,6 +136,11 @@ impl Tool {
     fn root(&self) -> PathBuf {
         let root = Path::new(FOLDER).join(format!("{}-{}", self.program, self.version));
         path::absolute(&root).unwrap_or(root)
+    }
+
+    /// Returns the makers' build for this computer, if one is pinned.
+    fn archive(&self) -> Option<&ToolArchive<'static>> {
+        self.archives.iter().find(|archive| archive.is_for_this_computer())
     }
 
     /// Whether the executable `file` is this tool, in a version that works.
@@ -159,10 +166,10 @@ impl Tool {
         files.into_iter().find(|file| self.is_in(file))
     }
 
-    /// Installs the tool from the archive at `url` into `root`, and returns the path of its executable.
-    fn download(&self, url: &str, root: &Path) -> Outcome<PathBuf> {
+    /// Installs the tool from `archive` into `root`, and returns the path of its executable.
+    fn download(&self, archive: &ToolArchive, root: &Path) -> Outcome<PathBuf> {
         let name = self.program.to_owned() + EXE_SUFFIX;
-        download::install(url, &name, root)?;
+        download::install(archive, &name, root)?;
         let file = root.join("bin").join(name);
         if !self.is_in(&file) {
             // conda installs only into a folder that does not exist.
@@ -196,7 +203,8 @@ impl Tool {
             create.arg(self.root()).arg(format!("{package}={version}"));
             downloads.push((name, create));
         }
-        if find("cargo-binstall").is_some() {
+        // cargo-binstall would download the makers' build again, and ignore its pinned checksum.
+        if self.archive().is_none() && find("cargo-binstall").is_some() {
             let mut binstall = cargo(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
             binstall.arg(self.root()).arg(format!("{package}@{version}"));
             downloads.push(("cargo-binstall", binstall));
@@ -248,6 +256,20 @@ mod tests {
         assert!(!WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.130"));
         // A linter has the same name.
         assert!(!TRUNK.is_named_by("1.25.0"));
+    }
+
+    #[test]
+    fn each_archive_is_pinned_for_its_version_and_platform() {
+        for tool in [TRUNK, WASM_BINDGEN] {
+            for ToolArchive { platform, url, sha256 } in tool.archives {
+                let (os, arch) = *platform;
+                let os = if os == "macos" { "darwin" } else { os };
+                assert!(url.contains(&format!("{}/", tool.version)), "{url} is another version");
+                assert!(url.contains(os) && url.contains(arch), "{url} is for another platform");
+                let is_hex = sha256.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+                assert!(is_hex && sha256.len() == 64, "{url} has no SHA-256");
+            }
+        }
     }
 
     #[test]
