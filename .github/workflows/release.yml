@@ -99,10 +99,11 @@ jobs:
       - name: Start the image, and crash a broker through its published port
         run: |
           docker build --file Dockerfile --tag partitura target/release-files
-          docker run --detach --name partitura --publish 9192:9192 partitura --token smoke-test
-          curl --fail --retry 20 --retry-all-errors --retry-delay 1 --output /dev/null http://localhost:9192/
-          curl --fail --header "Authorization: Bearer smoke-test" --data crash:b1 http://localhost:9192/api/actions
-          docker logs partitura | grep "bootstrap localhost:9092"
+          docker run --detach --name partitura --publish 127.0.0.1:9192:9192 partitura --token smoke-test
+          curl --fail --retry 20 --retry-all-errors --retry-delay 1 --output /dev/null http://127.0.0.1:9192/
+          test "$(curl --silent --output /dev/null --write-out '%{http_code}' http://127.0.0.1:9192/api/journal)" = 401
+          curl --fail --header "Authorization: Bearer smoke-test" --data crash:b1 http://127.0.0.1:9192/api/actions
+          docker logs partitura | grep "bootstrap 127.0.0.1:9092"
       - run: gh release create "$GITHUB_REF_NAME" target/release-files/* --notes-file CHANGELOG.md
       - uses: docker/setup-buildx-action@v3
       - name: Publish the image

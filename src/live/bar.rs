@@ -1,6 +1,7 @@
 //! The status bar above the picture of a live server, and the placeholder shown until the first topic exists.
 
 use super::connection::ServerState;
+use super::token;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
@@ -71,6 +72,9 @@ pub fn LiveBar() -> Html {
             >
                 <b role="status">{ title }</b>
                 <span>{ message }</span>
+                if token::read_only().is_some() {
+                    <b title="With this link you can watch, but not change the cluster.">{ "Read-only" }</b>
+                }
                 if undrawn_topics > 0 {
                     <b title="The picture has room for 12 topics and 128 partitions. The result counts them all.">
                         { format!("No room to draw {}.", counted(undrawn_topics as u64, "more topic")) }

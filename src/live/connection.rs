@@ -1,6 +1,7 @@
 //! Polls the server for its journal while the URL fragment is `#live`.
 
-use super::server::{self, JournalChunk};
+use super::server::{self, JournalChunk, RequestFailure};
+use super::token;
 use crate::context::{Pace, RunContext, address, use_run};
 use futures::future::abortable;
 use gloo::timers::future::TimeoutFuture;
@@ -30,7 +31,8 @@ pub fn Connection() -> Html {
     let fragment = address::is_live().then(address::fragment);
     use_effect_with(fragment, move |fragment| {
         let (following, handle) = abortable(follow(context));
-        if fragment.is_some() {
+        // If the address changes, this effect runs again.
+        if fragment.is_some() && !token::move_out_of_address() {
             spawn_local(async { _ = following.await });
         }
         move || handle.abort()
@@ -48,7 +50,7 @@ async fn follow(context: RunContext) {
         // Takes the queued actions out of the page's state. `None` says that no part of the page needs a redraw.
         for action in context.advance(|page| (page.playback.take_outgoing(), None)) {
             if let Err(why) = server::act(action).await {
-                context.change(|page| page.say(why));
+                context.change(|page| page.say(why.message()));
             }
         }
         let pause_ms = follower.poll(&context).await;
@@ -106,9 +108,12 @@ impl JournalFollower {
     }
 
     async fn fetch(&self, from: u64) -> Result<JournalChunk, String> {
-        server::journal(from).await.map_err(|why| match self.is_shown {
-            true => format!("{why} The picture keeps the run so far, and follows a server that starts again."),
-            false => format!("{why} Start partitura serve, and open the address that it prints."),
+        server::journal(from).await.map_err(|failure| match failure {
+            RequestFailure::Other(why) if self.is_shown => {
+                format!("{why} The picture keeps the run so far, and follows a server that starts again.")
+            }
+            RequestFailure::Other(why) => format!("{why} Start partitura serve, and open the address that it prints."),
+            RequestFailure::NoToken | RequestFailure::ReadOnly => failure.message(),
         })
     }
 

@@ -4,6 +4,7 @@ mod bar;
 mod connection;
 mod record;
 mod server;
+mod token;
 
 pub use bar::{LiveBar, awaits_picture};
 pub use connection::Connection;

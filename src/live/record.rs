@@ -1,6 +1,6 @@
 //! The key, the value and the headers of a real record. Only the server has them.
 
-use super::server::{self, Bytes, Record};
+use super::server::{self, Bytes, Record, RequestFailure};
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, use_run};
 use partitura_engine::sim::RealRecordLocation;
@@ -40,7 +40,12 @@ fn Content(&ContentProps { location }: &ContentProps) -> Html {
     let answer = use_state(|| None::<Result<Record, String>>);
     use_effect_with(location, {
         let answer = answer.clone();
-        move |_| spawn_local(async move { answer.set(Some(server::record(location.payload).await)) })
+        move |_| {
+            spawn_local(async move {
+                let record = server::record(location.payload).await;
+                answer.set(Some(record.map_err(RequestFailure::message)));
+            });
+        }
     });
     let record = match &*answer {
         None => return html! { <p>{ "Asking the server…" }</p> },

@@ -1,10 +1,44 @@
 //! HTTP requests to the `partitura serve` process that served this page.
 
-use crate::context::address;
+use super::token;
 use gloo::net::http::{Request, RequestBuilder, Response};
 use partitura_engine::base::Micros;
 use partitura_engine::log::PayloadId;
 use serde::Deserialize;
+
+/// The HTTP status of a request without a valid token.
+const UNAUTHORIZED: u16 = 401;
+/// The HTTP status of a request that its token does not allow.
+const FORBIDDEN: u16 = 403;
+
+/// Why a request to the server has failed.
+pub(super) enum RequestFailure {
+    /// The page has no token, or one of an earlier server.
+    NoToken,
+    /// The page has asked for a change with the read-only token.
+    ReadOnly,
+    /// The server's error message, or why its response is missing or unreadable.
+    Other(String),
+}
+
+impl RequestFailure {
+    /// Returns the text for the user.
+    pub(super) fn message(self) -> String {
+        match self {
+            Self::NoToken => "This page needs a token. Open the whole link that partitura serve has printed, or ask \
+                              whoever runs it for the current read-only link."
+                .to_owned(),
+            Self::ReadOnly => "This link is read-only. To change the cluster, ask whoever runs the server.".to_owned(),
+            Self::Other(message) => message,
+        }
+    }
+}
+
+impl From<gloo::net::Error> for RequestFailure {
+    fn from(error: gloo::net::Error) -> Self {
+        Self::Other(error.to_string())
+    }
+}
 
 /// A chunk of the server's journal.
 pub(super) struct JournalChunk {
@@ -40,19 +74,18 @@ pub(super) struct Bytes {
 }
 
 fn with_token(request: RequestBuilder) -> RequestBuilder {
-    match address::live_token() {
+    match token::current() {
         Some(token) => request.header("Authorization", &format!("Bearer {token}")),
         None => request,
     }
 }
 
-async fn get(path: &str) -> Result<Response, String> {
+async fn get(path: &str) -> Result<Response, RequestFailure> {
     check_response(with_token(Request::get(path)).send().await).await
 }
 
-/// Returns the response if it is successful. Otherwise `Err` has the server's error message, or says that the server
-/// does not respond.
-async fn check_response(sent: Result<Response, gloo::net::Error>) -> Result<Response, String> {
+/// Returns the response if it is successful.
+async fn check_response(sent: Result<Response, gloo::net::Error>) -> Result<Response, RequestFailure> {
     #[derive(Deserialize)]
     struct Refusal {
         error: String,
@@ -60,22 +93,27 @@ async fn check_response(sent: Result<Response, gloo::net::Error>) -> Result<Resp
     let silent = || "The server does not answer.".to_owned();
     match sent {
         Ok(response) if response.ok() => Ok(response),
-        Ok(response) => Err(response
-            .json()
-            .await
-            .map_or_else(|_| silent(), |Refusal { error }| error)),
-        Err(_) => Err(silent()),
+        Ok(response) if response.status() == UNAUTHORIZED => Err(RequestFailure::NoToken),
+        Ok(response) => {
+            let message = response
+                .json()
+                .await
+                .map_or_else(|_| silent(), |Refusal { error }| error);
+            Err(RequestFailure::Other(message))
+        }
+        Err(_) => Err(RequestFailure::Other(silent())),
     }
 }
 
-pub(super) async fn journal(from: u64) -> Result<JournalChunk, String> {
+pub(super) async fn journal(from: u64) -> Result<JournalChunk, RequestFailure> {
     let response = get(&format!("/api/journal?from={from}")).await?;
     let header = |name| response.headers().get(name);
+    let not_served = || RequestFailure::Other("This page does not come from partitura serve.".to_owned());
     Ok(JournalChunk {
-        run: header("partitura-run").ok_or("This page does not come from partitura serve.")?,
+        run: header("partitura-run").ok_or_else(not_served)?,
         complete_until_us: header("partitura-complete-until-us").and_then(|text| text.parse().ok()),
         ended: header("partitura-journal-ended"),
-        bytes: response.binary().await.map_err(|error| error.to_string())?,
+        bytes: response.binary().await?,
     })
 }
 
@@ -89,14 +127,15 @@ pub(super) async fn bootstrap() -> Option<String> {
     Some(status.bootstrap)
 }
 
-pub(super) async fn act(action: String) -> Result<(), String> {
-    let request = with_token(Request::post("/api/actions")).body(action);
-    check_response(request.map_err(|error| error.to_string())?.send().await)
-        .await
-        .map(drop)
+pub(super) async fn act(action: String) -> Result<(), RequestFailure> {
+    match with_token(Request::post("/api/actions")).body(action)?.send().await {
+        // The page could read the journal, so its origin is not the reason.
+        Ok(response) if response.status() == FORBIDDEN => Err(RequestFailure::ReadOnly),
+        sent => check_response(sent).await.map(drop),
+    }
 }
 
-pub(super) async fn record((payload, offset_delta): (PayloadId, u32)) -> Result<Record, String> {
+pub(super) async fn record((payload, offset_delta): (PayloadId, u32)) -> Result<Record, RequestFailure> {
     let response = get(&format!("/api/records/{}/{offset_delta}", payload.0)).await?;
-    response.json().await.map_err(|error| error.to_string())
+    Ok(response.json().await?)
 }

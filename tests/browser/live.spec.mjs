@@ -13,13 +13,16 @@ import { dist } from "./server.mjs";
 import { id } from "./support.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
+const TOKENS = ["--token", "teacher", "--read-only-token", "class"];
 
 /** Starts a server on free ports. */
 async function serve(...more) {
   const program = spawn("target/debug/partitura", ["serve", "--port", "0", "--page", dist, ...more], {
     cwd: root,
-    stdio: ["ignore", "pipe", "ignore"],
+    stdio: ["ignore", "pipe", "pipe"],
   });
+  let notices = "";
+  program.stderr.on("data", (text) => (notices += text));
   const ended = once(program, "exit");
   const [line] = await once(createInterface(program.stdout), "line");
   const [, bootstrap, address] = line.match(/^ready: bootstrap (\S+) page (\S+)/);
@@ -27,7 +30,7 @@ async function serve(...more) {
     program.kill("SIGKILL");
     await ended;
   };
-  return { bootstrap, address, port: new URL(address).port, stop };
+  return { bootstrap, address, port: new URL(address).port, notices: () => notices, stop };
 }
 
 const connect = (server, clientId) =>
@@ -36,7 +39,7 @@ const connect = (server, clientId) =>
 const test = base.extend({
   /** A server, with its page open. No exception may happen there. */
   server: async ({ page }, use) => {
-    const server = await serve("--set", "num.partitions=3", ...QUICK);
+    const server = await serve("--set", "num.partitions=3", ...QUICK, ...TOKENS);
     const exceptions = [];
     page.on("pageerror", (error) => exceptions.push(error.message));
     await page.addInitScript(watchCanvases);
@@ -149,9 +152,51 @@ test("the page waits for the first topic, says when the server is gone, and foll
   }
 });
 
+test("the printed read-only link shows the run and changes nothing", async ({ page, server, clients }) => {
+  const printed = /^Read-only link.*: (\S+)\n/m;
+  await expect.poll(server.notices).toMatch(printed);
+  const [, link] = server.notices().match(printed);
+  // The tab has had the full token before.
+  await page.goto(`${server.address};token=teacher`);
+  await expect(page).toHaveURL(server.address);
+  await page.goto(link);
+  await expect(id(page, "live")).toContainText("Read-only");
+  await expectAgreement(page, server);
+  await id(page, "view-brokers").click();
+  await expectPainted(page, "clerk");
+  await clients.disconnect();
+  await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await expect(page.getByText("This link is read-only.")).toBeVisible();
+  expect((await status(server)).brokers[1].state).toBe("running");
+  expect(page.url()).toBe(link);
+});
+
 test.describe(() => {
   // A route does not see what passes through a service worker.
   test.use({ serviceWorkers: "block" });
+
+  test("the page asks for a token, and keeps the full one out of sight", async ({ page, server }) => {
+    // The server asks only other machines for a token, so the route answers in its place.
+    await page.route("**/api/**", (route) =>
+      route.request().headers().authorization === "Bearer teacher" ? route.continue() : route.fulfill({ status: 401 }),
+    );
+    await page.reload();
+    await expect(id(page, "live")).toContainText("This page needs a token. Open the whole link");
+    await page.goto(`${server.address};token=teacher`);
+    await expectAgreement(page, server);
+    expect(page.url()).toBe(server.address);
+
+    // The same holds in a page that starts with the link, and after a reload.
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto("about:blank");
+    await page.goto(`${server.address};token=teacher`);
+    await expectAgreement(page, server);
+    expect(page.url()).toBe(server.address);
+    await page.reload();
+    await expectAgreement(page, server);
+    expect(await page.content()).not.toContain("token=teacher");
+  });
 
   test("the picture ends when the journal is too large for the page, and says so", async ({ page, server }) => {
     await expectAgreement(page, server);

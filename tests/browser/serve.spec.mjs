@@ -160,13 +160,14 @@ test("each error of the API is JSON", async ({ serve }) => {
   }
 });
 
-test("a command gets the addresses, and its status is the server's", async ({ start }) => {
-  const script = `const { KAFKA_BOOTSTRAP_SERVERS, PARTITURA_URL } = process.env;
-    console.log("given", KAFKA_BOOTSTRAP_SERVERS, PARTITURA_URL); process.exitCode = Number(process.argv[1]);`;
-  const run = (status) => start("--port", "0", "--", process.execPath, "-e", script, status).ready();
+test("a command gets the addresses and the token, and its status is the server's", async ({ start }) => {
+  const script = `const { KAFKA_BOOTSTRAP_SERVERS, PARTITURA_URL, PARTITURA_TOKEN } = process.env;
+    console.log("given", KAFKA_BOOTSTRAP_SERVERS, PARTITURA_URL, PARTITURA_TOKEN);
+    process.exitCode = Number(process.argv[1]);`;
+  const run = (status) => start("--port", "0", "--token", "t1", "--", process.execPath, "-e", script, status).ready();
   const server = await run("0");
   const { status, output } = await server.ended;
-  expect(output).toContain(`given ${server.brokers.join(",")} ${server.url}\n`);
+  expect(output).toContain(`given ${server.brokers.join(",")} ${server.url} t1\n`);
   expect(status).toBe(0);
   expect((await (await run("7")).ended).status).toBe(7);
 });

@@ -31,7 +31,7 @@ pub(crate) struct Args {
     /// Port of the first broker; the others use consecutive ports. Use 0 to pick free ports
     #[arg(long, default_value_t = 9092)]
     port: u16,
-    /// Address to listen on. With 0.0.0.0, anyone on the network can read and write records
+    /// Address to listen on. With 0.0.0.0, any Kafka client on the network can read and write records
     #[arg(long, default_value = "127.0.0.1", value_parser = parse_host)]
     host: IpAddr,
     /// Host name to advertise to clients [default: the address the client connected to]
@@ -40,9 +40,17 @@ pub(crate) struct Args {
     /// Port for the web app and HTTP API [default: --port plus 100, or any free port]
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
-    /// Bearer token that other machines need to inject faults [default: random]
+    /// Bearer token that gives other machines full access to the web app and HTTP API [default: random]
     #[arg(long, env = "PARTITURA_TOKEN", hide_env_values = true)]
     token: Option<String>,
+    /// Bearer token of the read-only link, with which other machines can only watch [default: random]
+    #[arg(
+        long,
+        value_name = "TOKEN",
+        env = "PARTITURA_READ_ONLY_TOKEN",
+        hide_env_values = true
+    )]
+    read_only_token: Option<String>,
     /// Add a user and require SASL PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (repeatable)
     #[arg(long, value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
     user: Vec<String>,
@@ -79,7 +87,7 @@ pub(crate) struct Args {
     /// Reject writes once the journal reaches this size
     #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().journal_bytes / MB)]
     max_journal: u64,
-    /// Command to run with KAFKA_BOOTSTRAP_SERVERS and PARTITURA_URL set. The server stops when it exits
+    /// Command to run with KAFKA_BOOTSTRAP_SERVERS, PARTITURA_URL and PARTITURA_TOKEN set. The server stops when it exits
     #[arg(last = true)]
     command: Vec<OsString>,
 }
@@ -108,6 +116,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         port: args.port,
         http_port: args.http_port,
         token: args.token.clone(),
+        read_only_token: args.read_only_token.clone(),
         // With `--tls` but no certificate, the server generates one.
         tls: given_certificate.or(args.tls.then_some(Certificate::Made)),
         users,
@@ -127,7 +136,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         if let Some(file) = &verdict_file {
             _ = file.set_len(0);
         }
-        greet(ready);
+        greet(ready, args);
     };
     let served = partitura_serve::serve(options, on_ready).map_err(|error| Failure::BadInput(error.to_string()))?;
     if let Some(file) = verdict_file {
@@ -194,12 +203,19 @@ fn users(given: &[String]) -> Result<Users, String> {
     Ok(users)
 }
 
-fn greet(ready: &ServerAddresses) {
+fn greet(ready: &ServerAddresses, args: &Args) {
     let authority = ready.authority.as_ref().map(|file| format!(" ca {}", file.display()));
     let bootstrap = &ready.bootstrap;
     let page = &ready.page;
     let authority = authority.unwrap_or_default();
     _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");
+    // Nobody else can watch a server on a loopback address, so the link appears there only on request.
+    if !args.host.is_loopback() || args.read_only_token.is_some() {
+        eprintln!("Read-only link, for others to watch: {}", ready.read_only_page);
+    }
+    if args.host.is_unspecified() && args.advertise.is_none() {
+        eprintln!("For links that work on other machines, pass this machine's address as --advertise.");
+    }
     eprintln!(
         "This is a simulated Kafka for testing and teaching. No data is kept after exit. For a real cluster, see partitura export."
     );

@@ -1,32 +1,90 @@
-//! Access control for the HTTP API. Programs and the server's own page may use it, but other web pages may not.
+//! Access control for the HTTP API. Programs and the server's own page may use it, but other web pages may not. From
+//! another machine, each request needs a token.
 
 use crate::ServeError;
-use axum::http::{HeaderMap, header};
+use axum::http::{HeaderMap, Method, header};
+use ring::digest::{SHA256, digest};
 use std::net::IpAddr;
 
-/// The access rules of the HTTP API: the server's advertised host, and the token that actions from other machines need.
+/// A bearer token of the HTTP API.
+#[derive(Debug)]
+pub(super) struct ApiToken(String);
+
+impl ApiToken {
+    /// Without a `chosen` text, a random one is generated.
+    fn new(chosen: Option<String>) -> Result<Self, ServeError> {
+        let text = chosen.map_or_else(crate::random_text, Ok)?;
+        // The token travels in the page's URL and in an HTTP header.
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        if text.is_empty() || !text.bytes().all(is_allowed) {
+            return Err(ServeError::InvalidInput(
+                "a token must consist of letters, digits, - and _".to_owned(),
+            ));
+        }
+        Ok(Self(text))
+    }
+
+    pub(super) fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// Compares hashes, so that the time it takes does not tell how much of a guess is right.
+    fn matches(&self, given: &str) -> bool {
+        digest(&SHA256, self.0.as_bytes()).as_ref() == digest(&SHA256, given.as_bytes()).as_ref()
+    }
+}
+
+/// Why a request may not use the HTTP API.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum AccessDenied {
+    /// The request comes from another machine, and has neither of the tokens.
+    NoToken,
+    /// The request has the read-only token, but is not a read.
+    ReadOnly,
+}
+
+/// The access rules of the HTTP API: the server's advertised host, and its two tokens.
 #[derive(Debug)]
 pub(super) struct ApiAccess {
     advertised_host: Option<String>,
-    token: String,
+    pub(super) full_token: ApiToken,
+    read_only_token: ApiToken,
 }
 
 impl ApiAccess {
-    /// Without a `token`, a random one is generated.
-    pub(super) fn new(advertised_host: Option<String>, token: Option<String>) -> Result<Self, ServeError> {
-        let token = token.map_or_else(crate::random_text, Ok)?;
-        // The token travels in the page's URL and in an HTTP header.
-        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-        if token.is_empty() || !token.bytes().all(is_allowed) {
+    /// A token that is not given is random, so neither can be derived from the other.
+    pub(super) fn new(
+        advertised_host: Option<String>,
+        full_token: Option<String>,
+        read_only_token: Option<String>,
+    ) -> Result<Self, ServeError> {
+        let full_token = ApiToken::new(full_token)?;
+        let read_only_token = ApiToken::new(read_only_token)?;
+        if full_token.matches(read_only_token.as_str()) {
             return Err(ServeError::InvalidInput(
-                "the token must consist of letters, digits, - and _".to_owned(),
+                "--read-only-token must differ from --token".to_owned(),
             ));
         }
-        Ok(Self { advertised_host, token })
+        Ok(Self {
+            advertised_host,
+            full_token,
+            read_only_token,
+        })
     }
 
-    pub(super) fn token(&self) -> &str {
-        &self.token
+    /// Returns the link to the live page of the server at `url`, which listens on `host`.
+    pub(super) fn page_link(&self, url: &str, host: IpAddr) -> String {
+        // Only this machine reaches a loopback address, and it needs no token.
+        if host.is_loopback() {
+            format!("{url}/#live")
+        } else {
+            format!("{url}/#live;token={}", self.full_token.as_str())
+        }
+    }
+
+    /// Returns the link to the live page for those who may only watch.
+    pub(super) fn read_only_link(&self, url: &str) -> String {
+        format!("{url}/#live;read-only={}", self.read_only_token.as_str())
     }
 
     /// Rejects cross-origin browser requests, and requests for a host name that a stranger could control.
@@ -52,13 +110,27 @@ impl ApiAccess {
         Ok(())
     }
 
-    /// Whether the peer may cause faults: only from this machine, or with the token. Reading is open to all, as in a
-    /// classroom.
-    pub(super) fn may_act(&self, peer: IpAddr, headers: &HeaderMap) -> bool {
+    /// Lets this machine and the full token do everything, and the read-only token read. The path does not matter, so
+    /// a new route is protected from the start.
+    pub(super) fn check_token(&self, peer: IpAddr, method: &Method, headers: &HeaderMap) -> Result<(), AccessDenied> {
         let given = headers
             .get(header::AUTHORIZATION)
             .and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
-        peer.to_canonical().is_loopback() || given == Some(&self.token)
+        let has = |token: &ApiToken| given.is_some_and(|given| token.matches(given));
+
+        // This also holds on this machine, so that the read-only link changes nothing wherever it is opened.
+        if has(&self.read_only_token) {
+            return match *method {
+                Method::GET | Method::HEAD => Ok(()),
+                _ => Err(AccessDenied::ReadOnly),
+            };
+        }
+        // Only loopback counts as this machine. A container's published port can forward from any other address, even
+        // from the container's own.
+        if peer.to_canonical().is_loopback() || has(&self.full_token) {
+            return Ok(());
+        }
+        Err(AccessDenied::NoToken)
     }
 }
 
@@ -74,7 +146,7 @@ mod tests {
 
     #[test]
     fn only_programs_and_the_own_page_get_in() {
-        let visitors = ApiAccess::new(Some("teacher".to_owned()), None).unwrap();
+        let visitors = ApiAccess::new(Some("teacher".to_owned()), None, None).unwrap();
         let gets_in = |all: &[_]| visitors.check_page(&headers(all)).is_ok();
         assert!(
             ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "Teacher"]
@@ -95,23 +167,29 @@ mod tests {
     }
 
     #[test]
-    fn a_chosen_token_works_and_cannot_be_empty() {
-        let with = |token: &str| ApiAccess::new(None, Some(token.to_owned()));
-        let request = headers(&[("authorization", "Bearer class-7")]);
-        assert!(with("class-7").unwrap().may_act([192, 0, 2, 7].into(), &request));
-        assert!(!with("class-8").unwrap().may_act([192, 0, 2, 7].into(), &request));
-        assert!(with("").is_err() && with("a;b").is_err());
+    fn a_chosen_token_must_fit_in_a_link_and_differ_from_the_other() {
+        let with = |full: &str, read_only: &str| ApiAccess::new(None, Some(full.into()), Some(read_only.into()));
+        assert!(with("teacher_1", "class-7").is_ok());
+        for (full, read_only) in [("", "a"), ("a", ""), ("a;b", "a"), ("a", "a;b"), ("a", "a")] {
+            assert!(with(full, read_only).is_err(), "{full} {read_only}");
+        }
     }
 
     #[test]
-    fn another_machine_needs_the_token_to_act() {
-        let visitors = ApiAccess::new(None, None).unwrap();
-        let other = IpAddr::from([192, 0, 2, 7]);
-        assert!(visitors.may_act([127, 0, 0, 1].into(), &headers(&[])));
-        assert!(!visitors.may_act(other, &headers(&[("authorization", "Bearer wrong")])));
-        assert!(visitors.may_act(
-            other,
-            &headers(&[("authorization", &format!("Bearer {}", visitors.token()))])
-        ));
+    fn each_link_has_only_its_own_token() {
+        let access = ApiAccess::new(None, Some("teacher".to_owned()), Some("class".to_owned())).unwrap();
+        let url = "http://localhost:9192";
+        assert_eq!(access.page_link(url, [127, 0, 0, 1].into()), format!("{url}/#live"));
+        assert_eq!(
+            access.page_link(url, [0; 4].into()),
+            format!("{url}/#live;token=teacher")
+        );
+        assert_eq!(access.read_only_link(url), format!("{url}/#live;read-only=class"));
+    }
+
+    #[test]
+    fn the_read_only_token_does_not_follow_from_the_full_one() {
+        let [one, other] = [(); 2].map(|()| ApiAccess::new(None, Some("teacher".to_owned()), None).unwrap());
+        assert_ne!(one.read_only_token.as_str(), other.read_only_token.as_str());
     }
 }

@@ -48,8 +48,10 @@ pub struct ServeOptions {
     /// The port of the page and the HTTP API. Defaults to the first broker's port plus 100, or to any free port if that
     /// is taken.
     pub http_port: Option<u16>,
-    /// The token that other machines need to inject faults. Defaults to a random one.
+    /// The token that gives other machines full access to the page and the HTTP API. Defaults to a random one.
     pub token: Option<String>,
+    /// The token with which other machines can only watch. Defaults to a random one.
+    pub read_only_token: Option<String>,
     /// The TLS certificate. If set, the broker ports accept only TLS.
     pub tls: Option<Certificate>,
     /// The SASL users. If there are any, every client must authenticate.
@@ -80,6 +82,7 @@ impl ServeOptions {
             port: 0,
             http_port: Some(0),
             token: None,
+            read_only_token: None,
             tls: None,
             users: Users::default(),
             page: None,
@@ -100,8 +103,12 @@ pub struct ServerAddresses {
     pub bootstrap: String,
     /// The base URL of the HTTP API, without a path.
     pub url: String,
-    /// The URL of the live page.
+    /// The token that gives full access to the HTTP API.
+    pub token: String,
+    /// The URL of the live page. It contains `token`, unless the server listens on a loopback address.
     pub page: String,
+    /// The URL of the live page with the read-only token.
+    pub read_only_page: String,
     /// The PEM file with the CA certificate that clients must trust, if the server generated it.
     pub authority: Option<PathBuf>,
 }
@@ -180,18 +187,14 @@ impl Server {
             .local_addr()
             .map_err(ServeError::io("read the HTTP port"))?
             .port();
-        let access = api_access::ApiAccess::new(options.advertised_host, options.token)?;
+        let access = api_access::ApiAccess::new(options.advertised_host, options.token, options.read_only_token)?;
         let url = format!("http://{}", ports.address(http_port));
-        // A page on another machine needs the token, so the link carries it.
-        let token = if options.host.is_loopback() {
-            String::new()
-        } else {
-            format!(";token={}", access.token())
-        };
         let authority = authority.flatten();
         let ready = ServerAddresses {
             bootstrap: ports.bootstrap(brokers),
-            page: format!("{url}/#live{token}"),
+            token: access.full_token.as_str().to_owned(),
+            page: access.page_link(&url, options.host),
+            read_only_page: access.read_only_link(&url),
             url,
             authority: authority.as_ref().map(|file| file.path().to_owned()),
         };
@@ -228,6 +231,8 @@ fn start(command: &[OsString], ready: &ServerAddresses) -> Result<Option<Child>,
         .args(arguments)
         .env("KAFKA_BOOTSTRAP_SERVERS", &ready.bootstrap)
         .env("PARTITURA_URL", &ready.url)
+        // With `--host` or `--advertise`, the URL may not be a loopback address.
+        .env("PARTITURA_TOKEN", &ready.token)
         .envs(ready.authority.iter().map(|file| ("PARTITURA_CA_FILE", file)))
         .kill_on_drop(true);
     child

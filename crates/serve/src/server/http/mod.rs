@@ -1,6 +1,6 @@
 //! The page and the HTTP API. `docs/reference/serve.md` describes each path.
 
-use super::api_access::ApiAccess;
+use super::api_access::{AccessDenied, ApiAccess};
 use super::control::Control;
 use super::ports::Ports;
 use crate::{ActionError, Condition, ErrorInjection, Gateway, ServeError};
@@ -73,8 +73,6 @@ pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf
         .route("/api/actions", post(act))
         .route("/api/errors", post(inject_error))
         .route("/api/reset", post(reset))
-        // A layer covers only the routes above it. So only the requests that change the cluster need the token.
-        .route_layer(middleware::from_fn_with_state(api.clone(), only_with_token))
         .route("/api/wait", post(wait))
         .route("/api/status", get(status))
         .route("/api/verdict", get(verdict))
@@ -86,6 +84,8 @@ pub(super) fn router(control: Control, visitors: ApiAccess, page: Option<PathBuf
         )
         .layer(DefaultBodyLimit::max(64 << 10))
         .route_layer(middleware::map_response(with_json_error))
+        // A layer covers only the routes above it. The page's files below are public, and contain nothing of the run.
+        .route_layer(middleware::from_fn_with_state(api.clone(), only_with_token))
         .route_layer(middleware::from_fn_with_state(api.clone(), only_own_page))
         .with_state(api);
     let router = match page {
@@ -136,11 +136,19 @@ async fn only_with_token(
     request: Request,
     next: Next,
 ) -> Response {
-    if api.visitors.may_act(peer.ip(), request.headers()) {
-        return next.run(request).await;
+    match api.visitors.check_token(peer.ip(), request.method(), request.headers()) {
+        Ok(()) => next.run(request).await,
+        Err(AccessDenied::NoToken) => {
+            let why = "a request from another machine, or from outside the server's container, needs a token from \
+                       the links that the server has printed: send it as Authorization: Bearer TOKEN";
+            let challenge = [(header::WWW_AUTHENTICATE, "Bearer")];
+            (challenge, failure(StatusCode::UNAUTHORIZED, why)).into_response()
+        }
+        Err(AccessDenied::ReadOnly) => failure(
+            StatusCode::FORBIDDEN,
+            "this token is read-only: use the one in the server's ready line",
+        ),
     }
-    let why = "an action from another machine needs the token that the server has printed";
-    failure(StatusCode::UNAUTHORIZED, why)
 }
 
 async fn act(State(api): State<Arc<Api>>, action: String) -> Response {
@@ -258,3 +266,6 @@ async fn record(State(api): State<Arc<Api>>, Path((payload, index)): Path<(u64, 
         };
     api.ask(answer).await
 }
+
+#[cfg(test)]
+mod tests;

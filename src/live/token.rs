@@ -1,0 +1,41 @@
+//! The token that the page sends to its server: the full one from `#live;token=T`, or the one from `#live;read-only=T`.
+
+use crate::context::address;
+use web_sys::Storage;
+
+const STORAGE_KEY: &str = "partitura.live-token";
+
+/// Returns the token for the page's requests, if it has one.
+pub(super) fn current() -> Option<String> {
+    // A read-only link stays read-only in a tab that has had the full token.
+    read_only().or_else(address::live_token).or_else(stored)
+}
+
+/// Returns the token of a read-only link. It stays in the address, so that the link can be passed on.
+pub(super) fn read_only() -> Option<String> {
+    address::fragment()
+        .split(';')
+        .find_map(|part| part.strip_prefix("read-only="))
+        .map(str::to_owned)
+}
+
+/// Moves the full token from the address into the tab's storage, because an address gets projected and copied. Returns
+/// whether the address changes. Without storage the token stays, or the page would lose it.
+pub(super) fn move_out_of_address() -> bool {
+    let (Some(token), Some(storage)) = (address::live_token(), storage()) else {
+        return false;
+    };
+    if storage.set_item(STORAGE_KEY, &token).is_err() {
+        return false;
+    }
+    address::redirect("#live");
+    true
+}
+
+fn stored() -> Option<String> {
+    storage()?.get_item(STORAGE_KEY).ok()?
+}
+
+fn storage() -> Option<Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
