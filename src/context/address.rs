@@ -1,6 +1,6 @@
 //! Reads and writes the address bar. The URL fragment encodes the run.
 
-use super::{Problems, SitePage, article};
+use super::{Problems, SitePage, article, files};
 use crate::browser::{file_text, home, prefers_reduced_motion};
 use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
@@ -154,7 +154,9 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
         Ok(playback) => OpenedLink {
             // Even an intact link gets a notice if its lesson has moved or changed.
             problems: match problems.is_empty() {
-                true => moved_lesson_notice(&fragment).or_else(|| stale_changes_notice(playback.run().plan())),
+                true => moved_lesson_notice(&fragment)
+                    .or_else(|| files::left_out_notice(playback.run().scenario()))
+                    .or_else(|| stale_changes_notice(playback.run().plan())),
                 false => Some(link_problems(&problems, "The rest is open.")),
             },
             playback: Some(playback),

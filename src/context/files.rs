@@ -4,7 +4,7 @@ use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
 use partitura_board::plan_with_design;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
-use partitura_lesson::{Draft, Revision, ScenarioError, ScenarioErrors};
+use partitura_lesson::{Draft, Revision, Scenario, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
@@ -105,10 +105,25 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
     Ok((run, Rc::new(origin)))
 }
 
+/// Returns the notice about the parts of an older file that no longer exist, or `None` if it has none.
+pub(super) fn left_out_notice(scenario: &Scenario) -> Option<Problems> {
+    if scenario.left_out.is_empty() {
+        return None;
+    }
+    Some(Problems {
+        title: "This lesson is from an earlier version.".to_owned(),
+        outcome: "The rest is open.".to_owned(),
+        lines: scenario.left_out.iter().take(MAX_MISTAKES).map(with_position).collect(),
+    })
+}
+
+fn with_position(error: &ScenarioError) -> String {
+    format!("line {}, column {}: {}", error.line, error.column, error.message)
+}
+
 /// Formats the errors in a file, each with its line and column.
 fn mistakes(errors: &ScenarioErrors) -> Vec<String> {
-    let line = |e: &ScenarioError| format!("line {}, column {}: {}", e.line, e.column, e.message);
-    let mut lines: Vec<String> = errors.iter().take(MAX_MISTAKES).map(line).collect();
+    let mut lines: Vec<String> = errors.iter().take(MAX_MISTAKES).map(with_position).collect();
     let more = errors.iter().count() - lines.len();
     if more > 0 {
         lines.push(format!("and {more} more"));

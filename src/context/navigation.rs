@@ -78,12 +78,13 @@ impl RunContext {
         if !is_kept {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
+        let left_out = files::left_out_notice(&origin.scenario);
         // Add a history entry for the file's run. `take_address` allows the page to overwrite its URL.
         address::push_without_link();
         self.take_address();
         self.change(|page| page.open_own(Playback::new(run), origin));
-        // Close the banner with any earlier problems.
-        self.report(None);
+        // Without a notice, this closes the banner with any earlier problems.
+        self.report(left_out);
         self.write_address();
     }
 

@@ -16,8 +16,21 @@ const MAX_MISTAKES: usize = 50;
 
 /// Reads a scenario. Error messages begin with the name of the file, followed by line and column if they are known.
 pub(crate) fn read_scenario(path: &Path) -> Result<Scenario, Failure> {
-    let text = read_lesson(path)?;
-    Scenario::parse(&text).map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))
+    parse_scenario(path, &read_lesson(path)?)
+}
+
+/// Parses the `text` of the file at `path`. If the file is from an earlier version, prints what is left out.
+pub(crate) fn parse_scenario(path: &Path, text: &str) -> Result<Scenario, Failure> {
+    let name = path.display().to_string();
+    let scenario = Scenario::parse(text).map_err(|errors| Failure::BadInput(mistakes(&name, &errors)))?;
+    print_left_out(&name, &scenario);
+    Ok(scenario)
+}
+
+fn print_left_out(name: &str, scenario: &Scenario) {
+    for notice in &scenario.left_out {
+        eprintln!("{name}:{notice}");
+    }
 }
 
 /// Formats the errors of the scenario file `name`, one per line, in the form that editors and terminals turn into
@@ -105,6 +118,9 @@ pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
     }
     if let Some(notice) = MovedLink::parse(fragment).and_then(|moved| moved.notice()) {
         eprintln!("{} {notice}", MovedLink::TITLE);
+    }
+    if let Some(origin) = &link.origin {
+        print_left_out("the file in the link", &origin.scenario);
     }
     Ok(link)
 }

@@ -7,6 +7,7 @@ mod compat;
 mod import;
 mod keys;
 mod links;
+mod older_files;
 mod program;
 mod redeployments;
 mod report;

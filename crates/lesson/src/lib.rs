@@ -15,6 +15,7 @@ mod control;
 mod detail;
 mod draft;
 mod file;
+pub mod former;
 mod glossary;
 mod metric;
 mod moved;

@@ -1,7 +1,7 @@
 //! The content of a scenario's file.
 
 use crate::challenge::Challenge;
-use crate::{Basis, Glossary, IntendedSymptoms, Step, Text, Variant};
+use crate::{Basis, Glossary, IntendedSymptoms, ScenarioError, Step, Text, Variant};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setup;
 use std::sync::Arc;
@@ -41,4 +41,6 @@ pub struct Scenario {
     pub challenge: Option<Arc<Challenge>>,
     /// All terms that the texts can use: the general ones and the scenario's own.
     pub glossary: Glossary,
+    /// A notice for each part of an older file that no longer exists, and that the scenario therefore lacks.
+    pub left_out: Vec<ScenarioError>,
 }

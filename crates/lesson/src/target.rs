@@ -49,8 +49,6 @@ pub enum Target {
     Timeline,
     /// `clock`: the virtual time.
     Clock,
-    /// `view groups`: the legacy way to name the view of a step. A [`Step`](crate::Step) stores it in `view` instead.
-    View(&'static str),
     /// `part db`: a card in the view *System*, by the name of a system, a topic, a group or a region.
     Part(String),
     /// `share groups`: the first share group, which *Flow* then shows instead of the consumer group.
@@ -333,14 +331,13 @@ impl Target {
             | Target::Ledger
             | Target::Timeline
             | Target::Clock
-            | Target::View(_)
             | Target::ShareGroups
             | Target::Setting(_) => Ok(()),
         }
     }
 }
 
-const WORDS: [(&str, Target); 13] = [
+const WORDS: [(&str, Target); 9] = [
     ("coordinator", Target::Coordinator),
     ("producers", Target::Producers),
     ("consumers", Target::Consumers),
@@ -349,10 +346,6 @@ const WORDS: [(&str, Target); 13] = [
     ("ledger", Target::Ledger),
     ("timeline", Target::Timeline),
     ("clock", Target::Clock),
-    ("view groups", Target::View("groups")),
-    ("view system", Target::View("system")),
-    ("view log", Target::View("log")),
-    ("view flow", Target::View("flow")),
     ("share groups", Target::ShareGroups),
 ];
 
@@ -411,14 +404,8 @@ impl FromStr for Target {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
-        // Older files, also inside links, say `room` for `view`, and may name a view that has been replaced.
-        let view = text.strip_prefix("room ").or(text.strip_prefix("view "));
-        let renamed = view.map(|name| format!("view {}", crate::ViewId::current_name(name)));
         // A target is either a fixed phrase, or a prefix followed by a value.
-        if let Some((_, target)) = WORDS
-            .iter()
-            .find(|(word, _)| *word == renamed.as_deref().unwrap_or(text))
-        {
+        if let Some((_, target)) = WORDS.iter().find(|(word, _)| *word == text) {
             return Ok(target.clone());
         }
         for (prefix, read) in READERS {
@@ -518,12 +505,5 @@ mod tests {
         assert_eq!(java.partition_of("match-7", 4), 2, "311 360 154 mod 4");
         assert_eq!(PartitionRef::OfKey("match-7".to_owned()).index(4, &java), 2);
         assert_eq!(PartitionRef::Index(9).index(4, &java), 9);
-    }
-
-    #[test]
-    fn the_old_word_for_a_view_is_still_read() {
-        let target: Target = "room log".parse().unwrap();
-        assert_eq!(target, Target::View("log"));
-        assert_eq!(target.to_string(), "view log");
     }
 }

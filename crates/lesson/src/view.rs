@@ -2,13 +2,13 @@
 
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
-use crate::{Scenario, Target, ViewId};
+use crate::{Scenario, ViewId};
 use partitura_engine::setup::{decimal, did_you_mean};
 use partitura_format::joined;
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
-    let name = ViewId::current_name(value.line()?);
+    let name = value.line()?;
     let names = || ViewId::of_the_run().map(ViewId::name);
     names().find(|view| *view == name).ok_or_else(|| {
         let wrong = decimal::shorten(name);
@@ -18,16 +18,6 @@ pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
             joined(names(), ", ")
         ))
     })
-}
-
-impl Target {
-    /// Returns the view's name if the target is the legacy way to select a view: `highlight = ["view log"]`.
-    pub(crate) fn view(&self) -> Option<&'static str> {
-        match self {
-            Target::View(name) => Some(name),
-            _ => None,
-        }
-    }
 }
 
 impl Scenario {
@@ -58,17 +48,6 @@ mod tests {
         assert_eq!(views, ["flow", "brokers", "flow"].map(Some));
         assert_eq!(parse("view = 'log'", &[]).unwrap().view_of(0), Some("log"));
         assert_eq!(parse("", &[""]).unwrap().view_of(0), None);
-    }
-
-    #[test]
-    fn older_files_name_the_view_as_a_highlight() {
-        let lesson = parse(
-            "",
-            &["highlight = ['view log', 'broker 1']", "highlight = ['room queue']"],
-        )
-        .unwrap();
-        assert_eq!([0, 1].map(|step| lesson.view_of(step)), ["log", "flow"].map(Some));
-        assert_eq!(lesson.steps[0].highlight.len(), 1);
     }
 
     #[test]

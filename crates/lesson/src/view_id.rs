@@ -77,21 +77,11 @@ impl ViewId {
 
     /// Finds a view by its name in links.
     pub fn named(name: &str) -> Result<Self, String> {
-        let name = Self::current_name(name);
         let found = Self::ALL.into_iter().find(|view_id| view_id.name() == name);
         found.ok_or_else(|| {
             let names: Vec<&str> = Self::ALL.iter().map(|view_id| view_id.name()).collect();
             format!("the view must be one of {}; it is left out", names.join(", "))
         })
-    }
-
-    /// Translates a view's name in older links and lessons to the name of the view that has replaced it.
-    pub(crate) fn current_name(name: &str) -> &str {
-        match name {
-            "score" => Self::Brokers.name(),
-            "queue" | "retries" => Self::Flow.name(),
-            _ => name,
-        }
     }
 
     /// The views that a lesson can open.

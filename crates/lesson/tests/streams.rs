@@ -164,16 +164,6 @@ fn settings_of_kafka_streams_are_refused_without_it() {
 }
 
 #[test]
-fn an_older_file_keeps_its_meaning() {
-    let file = "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 9\n\
-        [[topic]]\nname = 'a'\n[[topic]]\nname = 'b'\n\
-        [[group]]\nname = 'g'\ngroup.topics = 'b'\nlate.percent = 20\njoin.check.partitions = false\n";
-    let setup = Scenario::parse(file).unwrap().setup;
-    assert_eq!([0, 1].map(|topic| setup.topics[topic].workload.late_percent), [0, 20]);
-    assert!(!setup.groups[0].application.stream.uses_library);
-}
-
-#[test]
 fn more_partitions_end_both_steps_around_a_repartition_topic_that_kafka_streams_has_sized() {
     let refusals = |settings: &[(&str, &str)], action| {
         let started = [("rekey/consumers", "1"), ("reshuffle/consumers", "1")];

@@ -275,7 +275,7 @@ fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
     ];
     let world = scenario("counting-stream")
         .set("window.size.ms=200 window.grace.ms=60000 counts-changelog/cleanup.policy=delete")
-        .set("counter/late.percent=50")
+        .set("clicks/late.percent=50")
         .actions(&actions)
         .play(130 * SECOND);
     let [counted, miscounted] = group_metrics(&world, "counter", ["counted", "miscounted"]);

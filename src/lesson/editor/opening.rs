@@ -62,7 +62,8 @@ impl EditorHandle {
     }
 
     /// Opens a draft from the browser's storage in the editor, in place of the previous one.
-    pub(super) fn open_stored(&self, stored: StoredDraft) {
+    pub(super) fn open_stored(&self, mut stored: StoredDraft) {
+        let upgrade_notice = stored.draft.take_upgrade_notice();
         self.update(|state| {
             state.open = Some(stored);
             state.recorded = None;
@@ -78,6 +79,9 @@ impl EditorHandle {
         }
         self.context.change(|page| page.set_editing(true));
         self.show_forms();
+        if let Some(text) = upgrade_notice {
+            self.say(Message::Warning(text));
+        }
     }
 
     fn open_new(&self, draft: Draft) {

@@ -3,9 +3,8 @@
 mod text;
 
 use crate::end::Failure;
-use crate::input::{mistakes, read_text};
+use crate::input::{parse_scenario, read_text};
 use partitura_engine::setup::Setting;
-use partitura_lesson::Scenario;
 use partitura_run::journal::{JournalHeader, Replay};
 use partitura_serve::{Certificate, ServeLimits, ServeOptions, ServeVerdict, ServerAddresses, Users, scenario};
 use std::ffi::OsString;
@@ -180,9 +179,8 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
         }
         Some(path) => {
             let text = read_text(path)?;
-            // Parsed only to report the mistakes with the name of the file.
-            Scenario::parse(&text)
-                .map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))?;
+            // Parsed only to report its mistakes and what is left out, with the name of the file.
+            parse_scenario(path, &text)?;
             text
         }
     };

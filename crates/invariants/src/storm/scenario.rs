@@ -27,6 +27,7 @@ impl Storm {
             variants: Vec::new(),
             challenge: None,
             glossary: Glossary::built_in(),
+            left_out: Vec::new(),
         }
     }
 

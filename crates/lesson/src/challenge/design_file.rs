@@ -5,6 +5,7 @@ use crate::file::doubts::UncertainSettings;
 use crate::file::parse::read_setup;
 use crate::file::reader::read_file;
 use crate::file::settings::{locate_problem, named, report_problems};
+use crate::file::upgrade::read_upgraded;
 use crate::file::write::insert;
 use crate::{Scenario, ScenarioErrors};
 use partitura_engine::setup::decimal::shorten;
@@ -30,12 +31,16 @@ impl Scenario {
     ///
     /// Returns all mistakes with their locations. Changing a setting that the challenge fixes is a mistake.
     pub fn read_design(&self, text: &str) -> Result<Setup, ScenarioErrors> {
-        read_file(text, "a design", |mut root, errors| {
+        read_upgraded(text, "a design", |mut root, left_out, errors| {
             // A file of another format is refused before the rest is read, because its rules may differ.
             root.read_if_there("format", errors, |format| match format.integer(1..=u64::MAX)? {
                 known if known <= FORMAT.into() => Ok(()),
                 _ => Err(format.error("this design is from a newer Partitura, so update this one")),
             })?;
+            // A design is marked, so it must not lose a setting.
+            for notice in left_out {
+                errors.add(Box::new(notice));
+            }
             root.only(&["format", "challenge", "settings", "topic", "group"], errors);
             let id = root.read("challenge", errors, |id| match id.line()? {
                 own if own == self.id => Ok(()),

@@ -17,7 +17,7 @@ pub struct DraftHighlight {
 }
 
 impl Draft {
-    /// Returns the highlights of a step, except the entry that older files use to name the step's view.
+    /// Returns the highlights of a step.
     #[must_use]
     pub fn marks(&self, step: usize) -> Vec<DraftHighlight> {
         let mark = |path: FieldPath| DraftHighlight {
@@ -25,13 +25,8 @@ impl Draft {
             label: self.text(&path.key("label")),
             path,
         };
-        let is_view = |mark: &DraftHighlight| {
-            mark.target
-                .parse::<Target>()
-                .is_ok_and(|target| target.view().is_some())
-        };
         let entries = self.entries(&FieldPath::step(step).key("highlight"));
-        entries.into_iter().map(mark).filter(|mark| !is_view(mark)).collect()
+        entries.into_iter().map(mark).collect()
     }
 
     /// Adds a highlight of the target `name`, unless the step already has one. Returns the path of the label field.
@@ -92,7 +87,7 @@ mod tests {
 
     const FILE: &str = "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 9\n\
         [settings]\nbroker.ids = '11,12,16'\n\
-        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nhighlight = ['view log', 'group']\n";
+        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nhighlight = ['group']\n";
 
     #[test]
     fn the_class_sees_the_marks_that_the_author_has_seen() {

@@ -18,20 +18,22 @@ mod run;
 mod steps;
 mod store;
 mod stored_json;
+mod upgrade;
 
 pub use control::ControlExample;
 pub use marks::DraftHighlight;
 pub use mistake::DraftMistake;
 pub use path::FieldPath;
+pub(crate) use path::Segment;
 pub use question::ObservedMetric;
 pub use run::ScriptEntry;
 pub use steps::StepRecording;
 pub use store::{DraftStorage, DraftStore, StoredDraft};
 
-use crate::Scenario;
 use crate::file::parse::SCRIPT;
 use crate::file::write::escape_markup;
 use crate::name::slug;
+use crate::{Scenario, ScenarioError};
 use keys::KeySpellings;
 use partitura_engine::base::SECOND;
 use std::fmt;
@@ -44,6 +46,8 @@ pub struct Draft {
     spellings: KeySpellings,
     /// Whether the original file has CRLF line ends. They must be restored, because `toml_edit` writes only LF.
     has_crlf: bool,
+    /// What was left out of an older file when it was opened, until the author has been told.
+    left_out: Vec<ScenarioError>,
 }
 
 impl Default for Draft {
@@ -55,6 +59,7 @@ impl Default for Draft {
             document,
             spellings: KeySpellings::default(),
             has_crlf: false,
+            left_out: Vec::new(),
         }
     }
 }
@@ -63,17 +68,18 @@ impl Draft {
     /// The title of a lesson that has none yet.
     pub const UNTITLED: &str = "My lesson";
 
-    /// Opens a lesson's file. It may have mistakes, as long as the forms can show its fields.
+    /// Opens a lesson's file, in today's form. It may have mistakes, as long as the forms can show its fields.
     ///
     /// # Errors
     ///
     /// The mistakes of the file, one a line, as `Line 2: …`.
     pub fn open(file: &str) -> Result<Self, String> {
-        Self::parse(file).filter(Self::fits_forms).ok_or_else(|| {
+        let draft = Self::parse(file).filter(Self::fits_forms).map(Self::upgraded);
+        draft.ok_or_else(|| {
             let Err(errors) = Scenario::parse(file) else {
                 return "The editor cannot read how this file is written.".to_owned();
             };
-            let lines = errors.iter().map(|e| format!("Line {}: {}", e.line, e.message));
+            let lines = errors.iter().map(with_line);
             let lines: Vec<String> = lines.chain(errors.unread().map(str::to_owned)).collect();
             lines.join("\n")
         })
@@ -85,6 +91,7 @@ impl Draft {
             document: text.parse().ok()?,
             spellings,
             has_crlf: file.contains("\r\n"),
+            left_out: Vec::new(),
         })
     }
 
@@ -191,6 +198,10 @@ impl fmt::Display for Draft {
             text
         })
     }
+}
+
+fn with_line(error: &ScenarioError) -> String {
+    format!("Line {}: {}", error.line, error.message)
 }
 
 /// Converts a title to a slug: `Übung 3: acks` gives `ubung-3-acks`.

@@ -9,7 +9,7 @@ use toml_edit::Item;
 pub struct FieldPath(Vec<Segment>);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Segment {
+pub(crate) enum Segment {
     Key(String),
     Index(usize),
 }
@@ -53,6 +53,10 @@ impl FieldPath {
     #[must_use]
     pub fn starts_with(&self, name: &str) -> bool {
         matches!(self.0.first(), Some(Segment::Key(key)) if key == name)
+    }
+
+    pub(crate) fn segments(&self) -> &[Segment] {
+        &self.0
     }
 
     pub(super) fn len(&self) -> usize {

@@ -1,7 +1,7 @@
 //! Reads and edits the view of a step in a draft, and the details that its picture draws.
 
 use super::{Draft, FieldPath};
-use crate::{Detail, Details, Target, ViewId};
+use crate::{Detail, Details, ViewId};
 use toml_edit::Array;
 
 /// The default view, for a lesson that names none.
@@ -19,27 +19,17 @@ impl Draft {
         self.named_view(&FieldPath::new("view")).unwrap_or(USUAL_VIEW)
     }
 
-    /// Returns the path of the highlight entry that older files use to name a step's view, and the name of that view.
-    fn view_highlight(&self, step: usize) -> Option<(FieldPath, &'static str)> {
-        let mut highlights = self.entries(&FieldPath::step(step).key("highlight")).into_iter();
-        highlights.find_map(|path| self.text(&path).parse::<Target>().ok()?.view().map(|view| (path, view)))
-    }
-
     /// Returns the view that a step shows: its own, or else the lesson's.
     #[must_use]
     pub fn step_view(&self, step: usize) -> &'static str {
         let own = self.named_view(&FieldPath::step(step).key("view"));
-        let older = || self.view_highlight(step).map(|(_, view)| view);
-        own.or_else(older).unwrap_or(self.lesson_view())
+        own.unwrap_or(self.lesson_view())
     }
 
     /// Sets the view of a step. The file names it only if it differs from the lesson's view.
     pub fn set_step_view(&mut self, step: usize, view: &str) {
         if view == self.step_view(step) {
             return;
-        }
-        if let Some((highlight, _)) = self.view_highlight(step) {
-            self.remove(&highlight);
         }
         let path = FieldPath::step(step).key("view");
         if view == self.lesson_view() {
@@ -78,7 +68,7 @@ mod tests {
     use crate::Scenario;
 
     const FILE: &str = "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 9\nview = 'flow'\n\
-        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nhighlight = ['view log', 'broker 1']\n\
+        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nview = 'log'\n\
         [[step]]\nat = 2\ntitle = 'B'\ntext = 'B.'\n";
 
     /// The view and the details of each step. The editor and the lesson must agree on them.

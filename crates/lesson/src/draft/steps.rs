@@ -10,7 +10,7 @@ use tiny_sort::stable::sort_by_key;
 use toml_edit::{ArrayOfTables, Item, Table};
 
 /// The fields of a step that depend on what happens in the run.
-const MARKS_AND_CHECKS: [&str; 7] = ["highlight", "figure", "rest", "skip", "fast", "shows", "expect"];
+const MARKS_AND_CHECKS: [&str; 6] = ["highlight", "figure", "skip", "fast", "shows", "expect"];
 
 /// The state of the page at the moment when the author records a step.
 #[derive(Debug, Clone, PartialEq, Eq)]

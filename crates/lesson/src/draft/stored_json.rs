@@ -41,7 +41,7 @@ pub(super) fn read(lesson: &Json) -> Option<Draft> {
     // The old editor generated the id only when it wrote the file.
     draft.document.remove("id");
     // The editor's forms must find lists and tables where they expect them.
-    draft.fits_forms().then_some(draft)
+    draft.fits_forms().then(|| draft.upgraded())
 }
 
 /// Converts an inline table to `[name]` form, and a list of inline tables to `[[name]]` form.

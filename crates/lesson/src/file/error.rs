@@ -37,7 +37,7 @@ pub struct ScenarioErrors {
 impl ScenarioErrors {
     /// Sorts the mistakes by their position in the file.
     pub(crate) fn new(mut errors: Vec<ScenarioError>, unread: Option<&'static str>) -> Self {
-        sort_by_key(&mut errors, |error| (error.line, error.column));
+        sort_by_position(&mut errors);
         Self { errors, unread }
     }
 
@@ -52,6 +52,11 @@ impl ScenarioErrors {
     pub fn unread(&self) -> Option<&'static str> {
         self.unread
     }
+}
+
+/// Sorts mistakes into the order of the file.
+pub(crate) fn sort_by_position(errors: &mut [ScenarioError]) {
+    sort_by_key(errors, |error| (error.line, error.column));
 }
 
 impl<'a> IntoIterator for &'a ScenarioErrors {

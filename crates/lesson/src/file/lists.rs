@@ -86,8 +86,7 @@ fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
     let remedy = match setting.scope() {
         Scope::Topic if setting.is_name() && table == Scope::Group => "write group.topics",
         _ if setting.is_name() => "a table has its name in \"name\"",
-        // Older files have a few of a topic's settings in the table of a group.
-        scope if scope == table || setting.was_of_group() => return None,
+        scope if scope == table => return None,
         Scope::Run => "write it below [settings]",
         Scope::Topic => "write it below [[topic]] or [settings]",
         Scope::Group => "write it below [[group]] or [settings]",

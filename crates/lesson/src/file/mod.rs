@@ -9,4 +9,5 @@ pub(crate) mod reader;
 pub(crate) mod script;
 pub(crate) mod settings;
 pub(crate) mod step;
+pub(crate) mod upgrade;
 pub(crate) mod write;

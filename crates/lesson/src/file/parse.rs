@@ -1,9 +1,10 @@
 //! Converts a scenario's file to a [`Scenario`].
 
 use super::doubts::UncertainSettings;
-use super::error::{FieldResult, ScenarioErrors};
+use super::error::{FieldResult, ScenarioError, ScenarioErrors};
 use super::error_collector::{ErrorCollector, ErrorReported};
-use super::reader::{Table, Value, read_file};
+use super::reader::{Table, Value};
+use super::upgrade::read_upgraded;
 use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
 use crate::name::read_id;
@@ -52,13 +53,13 @@ impl Scenario {
     ///
     /// Returns all mistakes, each with its line and column, except those that only follow from another mistake.
     pub fn parse(text: &str) -> Result<Self, ScenarioErrors> {
-        read_file(text, "a scenario", read)
+        read_upgraded(text, "a scenario", read)
     }
 }
 
 /// Reads all parts of the file, also after a mistake, so that all mistakes are reported. `doubts` collects the settings
 /// that a mistake has left unknown, so that they cause no further errors.
-fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
+fn read(mut root: Table, left_out: Vec<ScenarioError>, errors: &mut ErrorCollector) -> Result<Scenario, ErrorReported> {
     if let Some(format) = root.get("format") {
         check_format(&format, errors)?;
     }
@@ -139,6 +140,7 @@ fn read(mut root: Table, errors: &mut ErrorCollector) -> Result<Scenario, ErrorR
         challenge,
         glossary,
         setup,
+        left_out,
     })
 }
 

@@ -45,25 +45,23 @@ pub(crate) fn read_file<T>(
     read: impl FnOnce(Table, &mut ErrorCollector) -> Result<T, ErrorReported>,
 ) -> Result<T, ScenarioErrors> {
     let mut collector = ErrorCollector::default();
+    let fields = parse_toml(source, &mut collector);
+    let read = fields.and_then(|fields| read(Table::root(source, what, &fields), &mut collector));
+    collector.end(read)
+}
+
+/// Returns the top-level fields of a file, or reports that it is too large or not TOML.
+pub(crate) fn parse_toml<'a>(source: &'a str, collector: &mut ErrorCollector) -> Result<DeTable<'a>, ErrorReported> {
     if source.len() > MAX_FILE_BYTES {
         let max_bytes = grouped_ascii(MAX_FILE_BYTES as u64);
-        let reported = collector
-            .add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {max_bytes} bytes")));
-        return collector.end(Err(reported));
+        let message = format!("the file is larger than {max_bytes} bytes");
+        return Err(collector.add(FilePosition { line: 1, column: 1 }.error(message)));
     }
     let (root, errors) = DeTable::parse_recoverable(source);
-    if let Some(reported) = report_syntax_errors(source, &errors, &mut collector) {
-        return collector.end(Err(reported));
+    match report_syntax_errors(source, &errors, collector) {
+        Some(reported) => Err(reported),
+        None => Ok(root.into_inner()),
     }
-    let root = Table {
-        source,
-        span: 0..0,
-        what,
-        fields: root.get_ref(),
-        misnamed: Vec::new(),
-    };
-    let read = read(root, &mut collector);
-    collector.end(read)
 }
 
 /// Reports syntax errors, but only the first of each line: others in the same line may follow from it.
@@ -108,6 +106,17 @@ fn hint_to_quote(source: &str, byte: usize) -> Option<String> {
 }
 
 impl<'a> Table<'a> {
+    /// The top level of the file `source`. `what` names it in error messages.
+    pub(crate) fn root(source: &'a str, what: &'static str, fields: &'a DeTable<'a>) -> Self {
+        Self {
+            source,
+            span: 0..0,
+            what,
+            fields,
+            misnamed: Vec::new(),
+        }
+    }
+
     /// Position of the table in the file.
     pub(crate) fn position(&self) -> FilePosition {
         FilePosition::from_byte(self.source, self.span.start)

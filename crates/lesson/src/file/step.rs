@@ -14,7 +14,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 26] = [
+const FIELDS: [&str; 25] = [
     "id",
     "at",
     "topic",
@@ -33,7 +33,6 @@ const FIELDS: [&str; 26] = [
     "intended",
     "speed",
     "run",
-    "rest",
     "skip",
     "fast",
     "shows",
@@ -148,7 +147,6 @@ fn read_step(
     let start_us = at_us.unwrap_or(0);
     // The clip is the part of the run that this step plays.
     let clip = start_us..start_us + run_us.ok().flatten().unwrap_or(0);
-    let rest_us = table.read_if_there("rest", errors, |rest| read_clip_moment(rest, "rest", &clip));
     let skips = table.read_if_there("skip", errors, |skip| clip::read_parts(skip, &clip, &[]));
     let skipped = skips.as_ref().ok().and_then(Option::as_deref).unwrap_or_default();
     let fast = table.read_if_there("fast", errors, |fast| clip::read_parts(fast, &clip, skipped));
@@ -196,15 +194,11 @@ fn read_step(
     let own_view = table.read_if_there("view", errors, view::read);
     let intended = table.read_if_there("intended", errors, IntendedSymptoms::read);
 
-    // Older files name the view among the highlights.
-    let mut highlight = highlight?;
-    let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
-    highlight.retain(|pointer| pointer.target.view().is_none());
     Ok(Step {
         name: name?,
         at_us: at_us?,
         selection: known.selection,
-        view: own_view?.or(older_view).or(context.view),
+        view: own_view?.or(context.view),
         details,
         intended: intended?.unwrap_or_default().union(context.intended),
         ask: ask.transpose()?,
@@ -217,14 +211,13 @@ fn read_step(
         say: say.transpose()?,
         see_also: see_also?,
         speed: speed?,
-        // Older files have `rest`, the time at which the picture freezes. The clip ends there.
-        run_us: rest_us?.map(|rest_us| rest_us - clip.start).or(run_us?),
+        run_us: run_us?,
         skips: skips?.unwrap_or_default(),
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
         metric: metric.transpose()?,
         control: control.transpose()?,
-        highlight,
+        highlight: highlight?,
         checkpoints: checkpoints?,
     })
 }

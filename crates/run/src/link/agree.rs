@@ -1,7 +1,7 @@
 //! Checks settings that are valid one by one but may not work together, such as three replicas on two brokers.
 
-use super::LinkProblem;
 use super::read::LinkSetting;
+use super::{LinkProblem, upgrade};
 use crate::plan::{configured, is_set_by_preset, unscoped};
 use partitura_engine::setup::{ScopedSetting, validate};
 use partitura_lesson::Scenario;
@@ -13,10 +13,11 @@ type Settings = Vec<(ScopedSetting, String)>;
 /// the others. Values that equal the ones in `base` or in the scenario are left out. `base` must be valid by itself.
 pub(super) fn compatible_settings(
     base: &Settings,
-    chosen: Vec<LinkSetting>,
+    mut chosen: Vec<LinkSetting>,
     scenario: &Scenario,
     seed: u64,
 ) -> (Settings, Vec<LinkProblem>) {
+    upgrade::move_to_topics(&mut chosen, base, &scenario.setup);
     let named = chosen
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()));

@@ -7,20 +7,19 @@
 
 mod agree;
 mod linked_page;
-mod moved;
 mod origin;
 mod packing;
 mod problem;
 mod read;
-mod revision;
+mod upgrade;
 mod versus;
 mod write;
 
 pub use linked_page::{ControlUse, LinkedPage};
-pub use moved::MovedLink;
 pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use read::command as read_action;
+pub use upgrade::MovedLink;
 pub use versus::Versus;
 pub use write::action as write_action;
 
@@ -181,7 +180,7 @@ impl Link {
     /// loaded before the fragment can be parsed ([`Revision::load`]).
     #[must_use]
     pub fn scenario_of(fragment: &str) -> Revision {
-        revision::LinkTarget::from_fragment(fragment).revision
+        upgrade::LinkTarget::from_fragment(fragment).revision
     }
 
     /// Parses a fragment, with or without its `#`. Invalid parts are skipped, and returned as problems. A link to a

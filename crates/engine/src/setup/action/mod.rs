@@ -250,12 +250,6 @@ impl Argument for KafkaVersion {
     }
 }
 
-/// Whether `text` is a name like `w1`, which older links and files have for a worker of the work queue.
-fn is_former_worker(text: &str) -> bool {
-    text.strip_prefix('w')
-        .is_some_and(|number| number.parse::<u8>().is_ok())
-}
-
 /// A process, such as `b3` or `c1`.
 impl Argument for NodeId {
     /// Reads the name of a node, and checks that `action`, such as `crash`, can be applied to that kind of node.
@@ -271,11 +265,6 @@ impl Argument for NodeId {
             }
             Some(node @ NodeId::Producer(_)) if matches!(action, "crash" | "start") => Ok(node),
             Some(NodeId::Producer(_)) => Err("a producer can only be crashed and started".to_owned()),
-            // Older links and files can still name a worker, such as `w1`.
-            None if is_former_worker(text) => Err(format!(
-                "{} was a worker of the work queue, which SQS has replaced",
-                shown(text)
-            )),
             _ if needs_server => Err(expected("a broker or controller", text)),
             _ => Err(expected("a broker, controller or consumer", text)),
         }

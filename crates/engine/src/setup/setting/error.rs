@@ -11,9 +11,6 @@ pub enum SettingError {
     /// No setting has the requested name.
     #[error("no such setting{}", suggestion_suffix(*suggestion))]
     Unknown { suggestion: Option<&'static str> },
-    /// The setting belonged to the work queue, which older links and files can have.
-    #[error("the work queue has been replaced by SQS: use {instead}")]
-    Replaced { instead: &'static str },
     /// The value has the wrong form or is out of range.
     #[error("{setting} {reason}")]
     InvalidValue { setting: &'static str, reason: String },

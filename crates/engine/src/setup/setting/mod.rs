@@ -214,43 +214,18 @@ impl Setting {
     /// [`Setting::ACKS`].
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Setting> {
-        // Older links and files use a different name for `kafka.streams`.
-        let name = if name == "join.check.partitions" {
-            "kafka.streams"
-        } else {
-            name
-        };
         Self::all().find(|setting| setting.name == name)
-    }
-
-    /// Whether older links and files give this setting for a group. Such a value applies to the first topic that the
-    /// group reads.
-    #[must_use]
-    pub fn was_of_group(&self) -> bool {
-        matches!(self.name, "late.percent" | "late.ms")
     }
 
     /// Returns the setting with that name, like [`Setting::find`].
     ///
     /// # Errors
     ///
-    /// Returns [`SettingError::Unknown`], with the most similar name, if there is no such setting, or
-    /// [`SettingError::Replaced`] if there once was.
+    /// Returns [`SettingError::Unknown`], with the most similar name, if there is no such setting.
     pub fn named(name: &str) -> Result<&'static Setting, SettingError> {
-        if let Some(setting) = Self::find(name) {
-            return Ok(setting);
-        }
-        // Older links and files have settings of the work queue, which SQS has replaced.
-        let instead = match name {
-            "queue.workers" => "sqs.queue",
-            "queue.visibility.timeout.ms" => "sqs.visibility.timeout.ms",
-            "queue.max.receives" => "sqs.max.receive.count",
-            _ => {
-                let suggestion = Self::suggest(name).map(|setting| setting.name);
-                return Err(SettingError::Unknown { suggestion });
-            }
-        };
-        Err(SettingError::Replaced { instead })
+        Self::find(name).ok_or_else(|| SettingError::Unknown {
+            suggestion: Self::suggest(name).map(|setting| setting.name),
+        })
     }
 
     /// The setting that a misspelled name most likely stands for.

@@ -88,16 +88,7 @@ impl ScopedSetting {
     /// Fails if the setup has no topic or group of that name.
     pub fn index(&self, setup: &Setup) -> Result<Option<usize>, SettingError> {
         let scope = self.setting.scope();
-        // Older links and files name a group for some settings that now belong to its topic.
-        let topic_of_group = |name: &str| {
-            if !self.setting.was_of_group() {
-                return None;
-            }
-            let group = find_in(setup, Scope::Group, name).ok()?;
-            setup.topics_of(GroupIndex(group)).first().map(|topic| topic.0)
-        };
-        let find = |name: &String| find_in(setup, scope, name).or_else(|error| topic_of_group(name).ok_or(error));
-        let found = self.of.as_ref().map(find);
+        let found = self.of.as_ref().map(|name| find_in(setup, scope, name));
         found.transpose().map_err(|reason| SettingError::UnknownPrefix {
             setting: self.clone(),
             reason,

@@ -5,7 +5,7 @@ mod own;
 
 pub(super) use own::read_unpacked;
 
-use super::revision::LinkTarget;
+use super::upgrade::{self, LinkTarget};
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::ActionOrigin;
 use crate::plan::with_script;
@@ -221,7 +221,9 @@ impl LinkReader {
         if part.text.is_empty() {
             return Ok(());
         }
-        let (name, value) = part.text.split_once('=').ok_or("it should be name=value")?;
+        let upgraded = upgrade::part(part.text)?;
+        let text = upgraded.as_deref().unwrap_or(part.text);
+        let (name, value) = text.split_once('=').ok_or("it should be name=value")?;
         if let Some(name) = name.strip_prefix("vs.") {
             return self.right_part(name, value, part);
         }

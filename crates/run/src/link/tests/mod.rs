@@ -154,37 +154,6 @@ fn a_link_contains_the_record_whose_attempts_are_listed() {
 }
 
 #[test]
-fn links_to_the_former_views_queue_and_retries_open_flow() {
-    for (old, new) in [
-        ("room=queue", "room=flow"),
-        ("room=retries", "room=flow"),
-        (
-            "room=retries;room.record=match-7:12",
-            "room=flow;room.record=match-7:12",
-        ),
-    ] {
-        let parse = |parts| Link::parse(&format!("v1;scenario=world-cup;{parts}"));
-        assert_eq!(parse(old), (parse(new).0, Vec::new()));
-    }
-}
-
-#[test]
-fn the_parts_of_a_link_about_the_former_work_queue_are_named_and_left_out() {
-    let (link, problems) = Link::parse("v1;scenario=world-cup;queue.workers=3;rate=7;@5=crash:w1");
-    assert_eq!(link, Link::parse("v1;scenario=world-cup;rate=7").0);
-
-    let [setting, action] = [0, 1].map(|index| problems[index].to_string());
-    assert!(
-        setting.starts_with("part 3") && setting.contains("use sqs.queue"),
-        "{setting}"
-    );
-    assert!(
-        action.starts_with("part 5") && action.contains("was a worker"),
-        "{action}"
-    );
-}
-
-#[test]
 fn a_link_to_the_view_keys_contains_its_key() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room.key=a%3Bb;room=keys");
     assert_eq!(

@@ -1,7 +1,7 @@
 //! Links to lessons that are now part of another one.
 
-use super::read::{decoded, plain_parts};
 use super::revision::{last_value, parts_in_latest, revision_number};
+use crate::link::read::{decoded, plain_parts};
 use partitura_lesson::{MOVED, MovedLesson, Revision, link_to_current, question_of};
 
 /// A link to a removed lesson, redirected to the step that replaces the one it named.
@@ -87,8 +87,8 @@ impl MovedLink {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Link, packing};
     use super::*;
+    use crate::link::{Link, packing};
 
     /// The new fragment, and whether there is a notice.
     fn forwarded(fragment: &str) -> Option<(String, bool)> {

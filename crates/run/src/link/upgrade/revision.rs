@@ -4,20 +4,20 @@
 //! Any other link is about a lesson, so it opens the same step in today's revision.
 
 use super::MovedLink;
-use super::read::{decoded, plain_parts};
+use crate::link::read::{decoded, plain_parts};
 use partitura_lesson::{DEFAULT, EarlierRevision, Revision};
 
 /// The revision that a link opens.
-pub(super) struct LinkTarget {
-    pub(super) revision: Revision,
+pub(in crate::link) struct LinkTarget {
+    pub(in crate::link) revision: Revision,
     /// The fragment to read instead, if the link leads on to another revision or lesson than it names.
-    pub(super) redirect: Option<String>,
+    pub(in crate::link) redirect: Option<String>,
 }
 
 impl LinkTarget {
     /// Finds the target of a fragment. A link without a known scenario opens the default one, and a link with an
     /// unknown revision opens today's.
-    pub(super) fn from_fragment(fragment: &str) -> Self {
+    pub(in crate::link) fn from_fragment(fragment: &str) -> Self {
         if let Some(moved) = MovedLink::parse(fragment) {
             return Self {
                 revision: current(moved.lesson),
@@ -99,8 +99,8 @@ pub(super) fn parts_in_latest(earlier: &EarlierRevision, parts: &str) -> Option<
 
 #[cfg(test)]
 mod tests {
-    use super::super::Link;
     use super::*;
+    use crate::link::Link;
     use partitura_lesson::{BUILT_IN, Scenario, lesson_address};
 
     /// A revision whose second step is the third one today, and whose third step is gone.
