@@ -7,8 +7,8 @@ use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, apply_all};
 /// Each former view, and the view that has replaced it.
 const VIEWS: [(&str, &str); 3] = [("score", "brokers"), ("queue", "flow"), ("retries", "flow")];
 
-/// Each former name of a setting, and its name today.
-const SETTINGS: [(&str, &str); 1] = [("join.check.partitions", "kafka.streams")];
+/// Each former name of a setting, and that setting.
+const SETTINGS: [(&str, &Setting); 1] = [("join.check.partitions", Setting::KAFKA_STREAMS)];
 
 /// The settings that belonged to a group, and now belong to a topic.
 const SETTINGS_OF_GROUPS: [&Setting; 2] = [Setting::LATE_PERCENT, Setting::LATE_MS];
@@ -50,7 +50,7 @@ pub fn renamed_view(name: &str) -> Option<&'static str> {
 pub fn renamed_setting(name: &str) -> Option<String> {
     let (prefix, name) = split_prefix(name);
     let (_, new) = SETTINGS.iter().find(|(old, _)| *old == name)?;
-    Some(format!("{prefix}{new}"))
+    Some(format!("{prefix}{}", new.name))
 }
 
 /// Returns why a setting, an action, an event, a measure or a detail no longer exists. `None` if it still does, or
@@ -148,9 +148,6 @@ mod tests {
         }
         for (old, new) in VIEWS {
             assert!(ViewId::named(old).is_err() && ViewId::named(new).is_ok(), "{old}");
-        }
-        for (_, new) in SETTINGS {
-            assert!(Setting::find(new).is_some(), "{new}");
         }
     }
 

@@ -4,7 +4,6 @@ use crate::fixtures::scenario;
 use partitura_engine::apps::application::StreamRefusal;
 use partitura_engine::base::{MS, SECOND, TopicIndex};
 use partitura_harness::{group, group_metric, group_metrics};
-use partitura_lesson::Scenario;
 
 const DYNAMIC: (&str, &str) = ("group.instance.id", "");
 

@@ -74,8 +74,16 @@ mod tests {
             ("world-cup", "room=score", "room=brokers"),
             ("world-cup", "room=queue", "room=flow"),
             ("world-cup;room.record=match-7:12", "room=retries", "room=flow"),
-            ("table-join", "join.check.partitions=false", "kafka.streams=false"),
-            ("table-join", "vs.join.check.partitions=false", "vs.kafka.streams=false"),
+            (
+                "table-join",
+                "direct/join.check.partitions=true",
+                "direct/kafka.streams=true",
+            ),
+            (
+                "table-join",
+                "vs.direct/join.check.partitions=true",
+                "vs.direct/kafka.streams=true",
+            ),
             (
                 "clicks-per-minute",
                 "per-minute/late.percent=5",
