@@ -137,9 +137,10 @@ fn name_of(area: &Element) -> Option<String> {
 }
 
 fn names_in_the_picture() -> BTreeSet<String> {
-    let Ok(areas) = document().query_selector_all("[data-mark]") else {
-        return BTreeSet::new();
-    };
-    let areas = (0..areas.length()).filter_map(|index| areas.item(index));
-    areas.filter_map(|area| name_of(area.dyn_ref()?)).collect()
+    let mut names = BTreeSet::new();
+    if let Ok(areas) = document().query_selector_all("[data-mark]") {
+        let areas = (0..areas.length()).filter_map(|index| areas.item(index));
+        names.extend(areas.filter_map(|area| name_of(area.dyn_ref()?)));
+    }
+    names
 }

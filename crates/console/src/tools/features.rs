@@ -5,12 +5,12 @@ use crate::call::Call;
 use crate::subcommands::Syntax;
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::NodeId;
+use partitura_engine::base::ShortMap;
 use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::wire::{
     AdminApi, Feature, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
 };
-use std::collections::BTreeMap;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) static TOOL: Tool = Tool {
@@ -49,7 +49,7 @@ static SYNTAX: Syntax = Syntax {
 };
 
 /// The requested level of each feature, by name. A name may be that of an unknown feature.
-type Levels = BTreeMap<String, u8>;
+type Levels = ShortMap<String, u8>;
 
 /// Runs the subcommand of `kafka-features`. The first two need no cluster. `terse` prints one line, and fails.
 fn run(call: &mut Call) -> Outcome {
@@ -222,7 +222,7 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;
     }
 
-    for (name, level) in &wanted {
+    for (name, level) in wanted.iter() {
         let to = if command == "disable" {
             String::new()
         } else {

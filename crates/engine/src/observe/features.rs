@@ -1,9 +1,9 @@
 //! The error messages with which a controller rejects a feature update (`FeatureControlManager`).
 
+use crate::base::ShortMap;
 use crate::base::{BrokerId, NodeId};
 use crate::sim::World;
 use crate::wire::{Feature, FeatureRefusal, KafkaVersion, UpgradeType};
-use std::collections::BTreeMap;
 
 impl World {
     /// Returns the error message for each feature whose update would be rejected, or `None` without an active
@@ -12,8 +12,8 @@ impl World {
     pub fn refused_features(
         &self,
         kind: UpgradeType,
-        wanted: &BTreeMap<String, u8>,
-    ) -> Option<BTreeMap<String, String>> {
+        wanted: &ShortMap<String, u8>,
+    ) -> Option<ShortMap<String, String>> {
         let controller = self.quorum_leader()?;
         let known = wanted
             .iter()
@@ -44,7 +44,7 @@ impl World {
             return Some(reasons.collect());
         }
         let Some((_, first)) = reasons.next() else {
-            return Some(BTreeMap::new());
+            return Some(ShortMap::new());
         };
         let all = format!("The update failed for all features since the following feature had an error: {first}");
         Some(wanted.keys().map(|name| (name.clone(), all.clone())).collect())

@@ -147,8 +147,10 @@ impl SearchIndex {
         let later = self.stems.range(start.to_owned()..);
         let longer = later.take_while(|(known, _)| known.starts_with(start));
         let own = self.by_stem.get_key_value(&own);
-        let stems = longer.map(|(_, stem)| (stem.as_str(), PREFIX_PERCENT));
-        stems.chain(own.map(|(stem, _)| (stem.as_str(), 100))).collect()
+        let mut stems = BTreeMap::new();
+        stems.extend(longer.map(|(_, stem)| (stem.as_str(), PREFIX_PERCENT)));
+        stems.extend(own.map(|(stem, _)| (stem.as_str(), 100)));
+        stems
     }
 
     /// Returns the indexed word with the smallest edit distance to `word`. `None` if `word` already has a match, if no

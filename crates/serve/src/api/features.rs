@@ -8,9 +8,9 @@ use kafka_protocol::messages::{
     ApiKey, ApiVersionsRequest, ApiVersionsResponse, UpdateFeaturesRequest, UpdateFeaturesResponse,
 };
 use partitura_engine::base::ErrorCode;
+use partitura_engine::base::ShortMap;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::wire::{AdminApi, AdminRefusal, ExternalRequest, Feature, ForwardedRequest, UpgradeType};
-use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 /// Returns an ApiVersions response with the supported APIs, but without the features.
@@ -73,7 +73,7 @@ pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Tra
 /// again on arrival.
 fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<ExternalRequest>, AdminRefusal> {
     cx.authorize(AdminApi::UpdateFeatures, "")?;
-    let mut by_type: BTreeMap<usize, BTreeMap<String, u8>> = BTreeMap::new();
+    let mut by_type: ShortMap<usize, ShortMap<String, u8>> = ShortMap::new();
     for update in &request.feature_updates {
         // On the wire, 1 is an upgrade, 2 a safe downgrade and 3 an unsafe one. Version 0 has only `allow_downgrade`.
         let type_code = if cx.version == 0 {
@@ -86,16 +86,13 @@ fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<External
             let why = format!("The level or the type of the update of {} is invalid.", update.feature);
             return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
         };
-        by_type
-            .entry(type_code)
-            .or_default()
-            .insert(update.feature.to_string(), level);
+        by_type.or_default(type_code).insert(update.feature.to_string(), level);
     }
-    let update = |(type_code, wanted): (usize, BTreeMap<String, u8>)| {
+    let update = |(type_code, wanted): (usize, ShortMap<String, u8>)| {
         let kind = UpgradeType::ALL[type_code - 1];
         // Only the first refused feature is reported.
         let refused = cx.world.refused_features(kind, &wanted);
-        if let Some((_, why)) = refused.and_then(|mut reasons| reasons.pop_first()) {
+        if let Some((_, why)) = refused.and_then(|reasons| reasons.into_iter().next()) {
             return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
         }
         let levels = (wanted.iter()).filter_map(|(name, level)| Some((Feature::named(name)?, *level)));

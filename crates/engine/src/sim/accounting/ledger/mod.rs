@@ -211,7 +211,7 @@ impl Focus<'_> {
                 subject: sent.subject,
                 sequence: sent.sequence,
                 sent_us: sent.sent_us,
-                offset: offsets.get(&id).copied(),
+                offset: offsets[&id],
                 // 0 stands for an event that the trace does not have.
                 event: self.trace.get(event).map_or(0, |event| event.id),
             })
@@ -333,10 +333,11 @@ impl Focus<'_> {
         ledger.election(partition, epoch_at_offset.unwrap_or(state.leader_epoch))
     }
 
-    /// Returns the first offset of each `listed` record in the leaders' logs, found in one pass. Leaves out the records
-    /// that no log has.
-    fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> BTreeMap<RecordId, Offset> {
-        let mut offsets: BTreeMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
+    /// Returns the first offset of each `listed` record in the leaders' logs, found in one pass. A record that no log has
+    /// gets `None`.
+    fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> BTreeMap<RecordId, Option<Offset>> {
+        let mut offsets: BTreeMap<RecordId, Option<Offset>> = BTreeMap::new();
+        offsets.extend(listed.iter().map(|(id, _)| (*id, None)));
         for (id, state) in self.topic_partitions() {
             let Some((_, log)) = self.authoritative_replica(id, state) else {
                 continue;
@@ -357,7 +358,7 @@ impl Focus<'_> {
                 }
             }
         }
-        offsets.into_iter().filter_map(|(id, at)| Some((id, at?))).collect()
+        offsets
     }
 }
 

@@ -18,7 +18,7 @@ use partitura_engine::base::murmur2::murmur2;
 use partitura_format::listed;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
-use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 
 /// The bar at which a key's ribbons begin, and its distance from the name.
 const BAR_WIDTH: f64 = 4.0;
@@ -227,7 +227,9 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
 
 /// Makes a source's name clickable, with a tooltip that lists the partitions that its `ribbons` lead to.
 fn add_hotspot(sheet: &mut Sheet, source: &Source, ribbons: &[&Ribbon], bounds: Rect) {
-    let partitions = BTreeSet::from_iter(ribbons.iter().filter_map(|ribbon| ribbon.partition));
+    let mut partitions = Vec::from_iter(ribbons.iter().filter_map(|ribbon| ribbon.partition));
+    sort(&mut partitions);
+    partitions.dedup();
     let destinations = if partitions.is_empty() {
         String::new()
     } else {

@@ -117,7 +117,8 @@ impl<T: Copy> PulsarTopic<T> {
         self.ledgers.forget_acks();
         self.skipped.clear();
         self.delayed.clear();
-        self.ready = self.ledgers.unacked.keys().copied().collect();
+        self.ready.clear();
+        self.ready.extend(self.ledgers.unacked.keys().copied());
         self.ready.len()
     }
 
