@@ -15,6 +15,7 @@ mod size;
 mod table;
 mod text;
 mod time;
+mod typed;
 
 pub use count::{
     THIN_SPACE, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded,
@@ -27,3 +28,4 @@ pub use text::{capitalised, joined, listed, listed_up_to, shortened};
 pub use time::{
     MS, SECOND, clock_ms, clock_s, clock_us, seconds_down, seconds_rounded, time_down, time_exact, time_up,
 };
+pub use typed::typed_decimal;
