@@ -8,10 +8,8 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::js_sys::{Array, Error, JsString, Promise};
-use web_sys::{
-    CanvasRenderingContext2d, DataTransfer, Element, HtmlCanvasElement, HtmlElement, MediaQueryList, Storage,
-};
+use web_sys::js_sys::{Array, Error, JsString, Promise, Reflect};
+use web_sys::{CanvasRenderingContext2d, DataTransfer, Element, HtmlCanvasElement, HtmlElement, MediaQueryList};
 use yew::{Callback, MouseEvent, NodeRef, TargetCast};
 
 /// The wall clock, in milliseconds since the page was opened.
@@ -47,9 +45,24 @@ pub fn today() -> u32 {
     (local_minutes / (24.0 * 60.0)) as u32
 }
 
-/// Returns the browser's `localStorage`, or `None` if it is unavailable. Nothing is persisted then.
-pub fn storage() -> Option<Storage> {
-    window().local_storage().ok().flatten()
+/// Asks the browser not to delete the site's storage when the disk runs short.
+pub fn request_persistent_storage() {
+    let manager = window().navigator().storage();
+    // Pages without HTTPS have no storage manager. A refusal changes nothing that the page could act on.
+    if !manager.is_undefined()
+        && let Ok(request) = manager.persist()
+    {
+        yew::platform::spawn_local(async { _ = JsFuture::from(request).await });
+    }
+}
+
+/// Whether the page was reloaded or reached by Back, and not opened by a link.
+pub fn is_reloaded() -> bool {
+    let navigation = window()
+        .performance()
+        .map(|clock| clock.get_entries_by_type("navigation").get(0));
+    let kind = navigation.and_then(|entry| Reflect::get(&entry, &"type".into()).ok()?.as_string());
+    kind.as_deref() != Some("navigate")
 }
 
 /// Whether the page was opened from a disk, so that others cannot open its address.
@@ -149,6 +162,10 @@ extern "C" {
     /// text of the reload button.
     #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = setRecovery)]
     pub fn set_recovery(fragment: &str, label: &str);
+    /// Gives the dialog after a panic two functions: whether all is saved, and one that stores a run's URL fragment for
+    /// *Continue*.
+    #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = setStore)]
+    pub fn set_panic_store(is_saved: &JsValue, offer_run: &JsValue);
 }
 
 /// Makes the page show the message of a panic, and offer a reload. Without this it would freeze in silence.
@@ -268,17 +285,4 @@ pub fn focus_in_place(element: &web_sys::HtmlElement) {
     let options = web_sys::FocusOptions::new();
     options.set_prevent_scroll(true);
     _ = element.focus_with_options(&options);
-}
-
-/// Whether the user has turned on the switch that the browser stores under `key`.
-pub fn is_switched_on(key: &str) -> bool {
-    let stored = storage().and_then(|storage| storage.get_item(key).ok()?);
-    stored.as_deref() == Some("on")
-}
-
-/// Remembers a switch for the next visit, if the browser can.
-pub fn store_switch(key: &str, is_on: bool) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(key, if is_on { "on" } else { "off" });
-    }
 }

@@ -30,6 +30,7 @@ mod search;
 mod site;
 mod slides;
 mod start;
+mod store;
 mod timeline;
 mod views;
 mod worker;

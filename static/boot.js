@@ -97,6 +97,8 @@ function showArticle() {
   // The steps of another revision have other numbers, and only the app can follow them.
   const namesStep = part("step") || location.hash.startsWith("#v1z;");
   if (namesStep && (part("revision") ?? "1") !== article.dataset.revision) return article.remove();
+  // The summary has the reader's score, which only the app knows.
+  if (location.hash.includes(";step=summary")) return article.remove();
   const step = showStep(part("step")) ?? showStep(1);
   // A link into the clip shows the answer.
   const pass = step?.querySelector("[value=pass]");
@@ -115,17 +117,17 @@ function showStep(number) {
   return article.querySelector("[data-open]");
 }
 
-/** What the app has kept in this browser (`src/lesson/progress.rs`). */
-function kept(name) {
+/** Reads an entry of the app's store (`crates/store`). Only the app writes, and it upgrades older entries at its start. */
+function stored(name) {
   try {
-    return localStorage.getItem(name) ?? "";
+    return JSON.parse(localStorage.getItem(`partitura:${name}`)).data ?? {};
   } catch {
-    return ""; // A browser that keeps nothing is no error.
+    return {}; // A browser that keeps nothing is no error.
   }
 }
 
 function markProgress() {
-  const done = kept("partitura.done").split(" ");
+  const done = Object.keys(stored("done"));
   for (const link of document.querySelectorAll("[data-lesson]")) {
     // `data-was` lists the lessons that were merged into this one. A single one is only a part of it.
     const parts = link.dataset.was?.split(" ") ?? [];
@@ -134,12 +136,12 @@ function markProgress() {
     link.toggleAttribute("data-done", isDone);
     link.toggleAttribute("data-begun", !isDone && seen > 0);
   }
-  const [href, ...question] = kept("partitura.open").split(" ");
+  const { link: href = "", text } = stored("open");
   const resume = document.getElementById("continue");
   if (!resume) return;
   resume.hidden = !/^#v1z?;/.test(href);
   resume.href = href;
-  resume.querySelector("span").textContent = question.join(" ");
+  resume.querySelector("span").textContent = text;
 }
 
 async function start() {
@@ -259,6 +261,7 @@ icon.setAttribute("href", icon.href);
 addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );
+addEventListener("progress-changed", markProgress);
 addEventListener("popstate", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 // A wide window has space for all lessons and challenges.
 if (matchMedia("(min-width: 901px)").matches) {

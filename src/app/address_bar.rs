@@ -1,6 +1,6 @@
 //! Keeps the address bar and the run in step.
 
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, RunContext, use_after_intent, use_run};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -24,6 +24,13 @@ pub(super) fn AddressBar() -> Html {
             listen("popstate", RunContext::follow_history),
         ];
         move || drop(listeners)
+    });
+    // A reload right after an action must find it in the URL, also if the run plays on.
+    use_after_intent(|context| {
+        let page = context.read();
+        if page.is_touched && !page.is_dragged {
+            context.write_address();
+        }
     });
     // The pending throttled write. Taking it drops the timeout, which cancels it.
     let timer = use_mut_ref(|| None);

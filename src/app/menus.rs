@@ -2,15 +2,17 @@
 
 use super::more;
 use crate::components::menu::MenuPopup;
-use crate::context::{MenuKind, Pace, RunContext, files, recent_files, use_run};
+use crate::context::{MenuKind, Pace, RunContext, files, use_run};
 use crate::lesson::editor;
 use crate::panel::events;
+use crate::store;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_scene::compare;
 use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
 use partitura_scene::panel::result::{self, Trial};
+use partitura_store::RecentFiles;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -86,15 +88,14 @@ fn trials(context: &RunContext) -> Vec<Trial> {
     result::trials(page.playback.run().plan(), page.playback.run(), None)
 }
 
-fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
-    recent_files::names()
-        .into_iter()
-        .enumerate()
-        .map(move |(index, name)| Entry {
-            heading: (index == 0).then_some("Your files"),
-            current: open_file.is_some() && recent_files::text(&name).as_deref() == open_file,
-            ..entry(name.clone(), "", MenuAction::Reopen(name))
-        })
+fn file_entries(open_file: Option<&str>) -> Vec<Entry> {
+    let files: RecentFiles = store::read();
+    let file_entry = |(index, (name, text)): (usize, (&str, &str))| Entry {
+        heading: (index == 0).then_some("Your files"),
+        current: Some(text) == open_file,
+        ..entry(name.to_owned(), "", MenuAction::Reopen(name.to_owned()))
+    };
+    files.all().into_iter().enumerate().map(file_entry).collect()
 }
 
 /// Closes the open menu, and carries out the entry that was chosen in it.

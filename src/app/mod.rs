@@ -12,9 +12,11 @@ mod page;
 mod paper;
 mod recovery;
 mod shortcuts;
+mod store_banner;
 
 use crate::browser::{announce, handle_panics, reserve_memory};
-use crate::class::{self, HomeworkRecorder};
+use crate::challenge::use_design_saving;
+use crate::class;
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
 use crate::context::{Pace, RunProvider, SitePage, address, use_run};
@@ -28,14 +30,13 @@ use crate::dialogs::sizing::SizingDialog;
 use crate::handbook::Handbook;
 use crate::interview::InterviewPath;
 use crate::lesson::editor::use_editor;
-use crate::lesson::guesses::GuessRecorder;
-use crate::lesson::progress::use_progress;
 use crate::lesson::takeover::Takeover;
 use crate::live::{Connection, RealRecordDialog};
 use crate::practice::Practice;
 use crate::search::SearchDialog;
 use crate::slides::SlideWindow;
 use crate::start::StartPage;
+use crate::store::{self, use_store_events};
 use address_bar::AddressBar;
 use file_field::FileField;
 use frames::Frames;
@@ -43,7 +44,6 @@ use menus::Menus;
 use notices::{Banner, Toast};
 use page::Page;
 use paper::Paper;
-use partitura_lesson::practice::PathId;
 use recovery::use_recovery;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -55,6 +55,9 @@ const LESSON_BYTES: usize = 32_000_000;
 /// Replaces the loading page by the app.
 pub fn mount() {
     handle_panics();
+    store::open();
+    // The store may have upgraded what the start page shows.
+    announce("progress-changed");
     Theme::stored().apply();
     // Growing the wasm memory once is much faster than growing it by 64 KB at a time.
     reserve_memory(LESSON_BYTES);
@@ -94,9 +97,8 @@ fn App() -> Html {
         let kept = (Frames::start(context), shortcuts::listen(context), watch);
         move || drop(kept)
     });
-    // These store the user's progress in lessons, keep the editor's draft safe, and keep the link to reload after a
-    // panic.
-    use_progress();
+    use_store_events();
+    use_design_saving();
     use_editor();
     use_recovery();
     let layout = &context.read().layout;
@@ -142,8 +144,6 @@ fn App() -> Html {
             <Connection />
             <RealRecordDialog />
             <AddressBar />
-            if !layout.is_at_start && !layout.is_embedded { <GuessRecorder /> }
-            if layout.path == Some(PathId::Assignment) { <HomeworkRecorder /> }
             if layout.is_presenting { <SlideWindow /> }
         </>
     }

@@ -1,7 +1,7 @@
 //! The toast and the banner.
 
-use crate::components::button::button;
-use crate::components::icon::{Icon, icon_svg};
+use super::store_banner::StoreBanner;
+use crate::components::banner::banner;
 use crate::context::Notices;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -26,26 +26,21 @@ pub(super) fn Toast() -> Html {
     }
 }
 
-/// A banner that lists problems until the user closes it.
+/// A banner that lists problems until the user closes it. Without any, it says what is wrong with the store.
 #[partitura_component::component]
 pub(super) fn Banner() -> Html {
     let (notices, dispatch) = use_store::<Notices>();
-    let Some(problems) = &notices.problems else {
-        return Html::default();
-    };
-    let close = button("ghost square", "problems-close").title("Close").label("Close");
-    let close = close.on(dispatch.reduce_mut_callback(|notices| notices.problems = None));
-    html! {
-        <section class="banner" role="alert" data-testid="problems">
-            { icon_svg(Icon::Alert) }
-            <div class="banner-text">
-                <strong>{ &problems.title }</strong>
-                { " " }{ &problems.outcome }
+    let problems = notices.problems.as_ref().map(|problems| {
+        let body = html! {
+            <>
+                { &problems.outcome }
                 if !problems.lines.is_empty() {
                     <ul>{ for problems.lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
                 }
-            </div>
-            { close.icon(Icon::Close) }
-        </section>
-    }
+            </>
+        };
+        let close = dispatch.reduce_mut_callback(|notices| notices.problems = None);
+        banner("problems", &problems.title, body, close)
+    });
+    html! { <><StoreBanner is_covered={problems.is_some()} />{ problems }</> }
 }

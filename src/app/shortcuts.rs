@@ -5,11 +5,13 @@ use crate::context::{PageState, RunContext};
 use crate::dialogs::legend;
 use crate::presets;
 use crate::slides;
+use crate::store;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use partitura_run::guess::GivenAnswer;
 use partitura_run::intent::{Intent, UndoDirection};
 use partitura_run::preset::Preset;
 use partitura_run::speed;
+use partitura_store::Preferences;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -98,7 +100,7 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     }
     // The user can turn off the shortcuts on character keys. The event is then stopped, because the slides and the
     // flashcards have listeners of their own. Typing is a default action, and still works.
-    if is_character(event) && !context.dispatch::<legend::CharacterKeys>().get().are_on {
+    if is_character(event) && store::read::<Preferences>().ignores_character_keys {
         return event.stop_immediate_propagation();
     }
     let Some(key) = key_of(event, origin.is_clicked.get()) else {

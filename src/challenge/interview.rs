@@ -1,21 +1,18 @@
 //! Connects a mock interview to the design board of its challenge.
 
-use crate::context::{Kept, RunContext};
+use crate::context::RunContext;
+use crate::store::{self, use_stored_part};
 use partitura_exam::{Clarification, MockInterview, MockStage};
 use yew::prelude::*;
-use yewdux::use_selector;
 
 /// Returns the clarifying questions that the candidate has asked. `None` unless the open board is that of the interview
 /// and has not been tested yet. The board then shows only the requirements that these questions have uncovered.
 #[hook]
 pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
     // The clock changes the interview each second, and the board need not render again for that.
-    let untested = use_selector(|kept: &Kept<Option<MockInterview>>| {
-        let interview = kept
-            .0
-            .as_ref()
-            .filter(|interview| interview.stage == MockStage::Design && interview.tests == 0)?;
-        Some((interview.challenge.clone(), interview.clarifications.clone()))
+    let untested = use_stored_part(|stored: Option<MockInterview>| {
+        let interview = stored.filter(|interview| interview.stage == MockStage::Design && interview.tests == 0)?;
+        Some((interview.challenge, interview.clarifications))
     });
     let page = context.read();
     let (challenge, asked) = (*untested).clone()?;
@@ -27,11 +24,11 @@ pub fn note_on_board(context: &RunContext, change: impl FnOnce(&mut MockIntervie
     let page = context.read();
     let challenge = page.is_interview().then(|| page.playback.run().scenario().id.clone());
     drop(page);
-    context.keep(|kept: &mut Option<MockInterview>| {
+    store::change(|stored: &mut Option<MockInterview>| {
         let is_drawing = |interview: &&mut MockInterview| {
             interview.stage == MockStage::Design && Some(&interview.challenge) == challenge.as_ref()
         };
-        if let Some(interview) = kept.as_mut().filter(is_drawing) {
+        if let Some(interview) = stored.as_mut().filter(is_drawing) {
             change(interview);
         }
     });

@@ -10,7 +10,7 @@ mod test;
 mod watched;
 
 pub use interview::note_on_board;
-pub use on_path::{board_address, use_design_on, watch_design};
+pub use on_path::{board_address, use_design_saving, watch_design};
 pub use watched::WatchedMetric;
 
 use crate::browser::bring_into_view;

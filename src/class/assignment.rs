@@ -6,14 +6,14 @@ use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::form::{TextField, note, warning};
 use crate::context::library::{self, Loaded, use_loaded};
-use crate::context::{Kept, Pace, address, article, use_run};
+use crate::context::{address, article};
 use crate::site::{FilesMissing, heading, problem, waiting};
+use crate::store::{self, SAFARI_LIMIT, use_is_saved, use_stored};
 use partitura_exam::{Assignment, AssignmentWork, ClassPage, Homework, StudentSubmission, title_of};
 use partitura_format::counted;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
-use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct AssignmentPageProps {
@@ -26,16 +26,18 @@ pub(super) struct AssignmentPageProps {
 /// Lists the parts of the assignment `named` in the URL, and lets the student hand in their work.
 #[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &AssignmentPageProps) -> Html {
-    let context = use_run(Pace::Still);
-    // The homework that this browser has stored. `named.0` holds the ids of the parts, and is empty if the URL has
-    // none.
-    let kept = use_store_value::<Kept<Homework>>();
-    let work = kept.0.on(work_key);
-    let begin_again = context.callback(|context, _| {
-        if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
-            context.keep(Homework::begin_again);
-        }
-    });
+    let work = use_stored::<Homework>().on(work_key);
+    let is_saved = use_is_saved::<Homework>();
+    let name = use_state(String::new);
+    let begin_again = {
+        let name = name.setter();
+        Callback::from(move |_| {
+            if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
+                store::change(Homework::begin_again);
+                name.set(String::new());
+            }
+        })
+    };
     // A URL without an assignment leads to the one opened last. Any other becomes the one opened last.
     use_effect_with(
         (named.0.is_empty(), work.assignment.clone()),
@@ -46,12 +48,11 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
             if *is_unnamed {
                 address::redirect(&ClassPage::Assignment(parts.clone()).to_string());
             } else {
-                context.keep(|kept: &mut Homework| kept.open(parts));
+                store::change(|homework: &mut Homework| homework.open(parts));
             }
         },
     );
     let ids = named.lessons();
-    let name = use_state(String::new);
     let lessons = match use_loaded(!named.0.is_empty(), move || library::lessons(ids.clone())) {
         _ if work.assignment.is_empty() => {
             return html! { <main>{ problem("This browser has no assignment. Open the link of your teacher.") }</main> };
@@ -63,7 +64,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
     let parts: Vec<_> = named
         .0
         .iter()
-        .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work))
+        .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work, is_saved))
         .collect();
     let unfinished = parts.iter().filter(|(is_done, _)| !is_done).count();
     let value = (*name).clone();
@@ -72,9 +73,12 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
     html! {
         <main class="path">
             { heading("Your assignment") }
-            <p class="practice-lead">
-                { "Guess at each question: a wrong guess costs nothing. Your last design counts. This browser keeps both." }
-            </p>
+            <p class="practice-lead">{ "Guess at each question: a wrong guess costs nothing. Your last design counts." }</p>
+            if is_saved {
+                { note(format!("This browser keeps both. {SAFARI_LIMIT}")) }
+            } else {
+                { warning("This browser cannot save your work. Hand in before you close the page.") }
+            }
             <ol class="path-lessons">{ for parts.into_iter().map(|(_, row)| row) }</ol>
             <section class="practice-box stack">
                 <h2>{ "Hand in" }</h2>
@@ -96,7 +100,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
 }
 
 /// Returns whether the part `id` of an assignment is done, and its row in the list. `lesson` is `None` for a challenge.
-fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Html) {
+fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork, is_saved: bool) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
         let all = lesson.questions().count();
         let answered = lesson
@@ -112,7 +116,13 @@ fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork) -> (bool, Ht
         )
     } else {
         let file = work.design(id).unwrap_or_default();
-        let state = if file.is_empty() { "no design" } else { "design saved" };
+        let state = if file.is_empty() {
+            "no design"
+        } else if is_saved {
+            "design saved"
+        } else {
+            "design not saved"
+        };
         (
             board_address(id, file, PathId::Assignment),
             "Challenge".to_owned(),

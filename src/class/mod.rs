@@ -6,12 +6,9 @@ mod compose;
 mod hand_out;
 mod marking;
 mod ready;
-mod recorder;
 mod sheet;
 mod slide;
 mod worksheet;
-
-pub use recorder::HomeworkRecorder;
 
 use crate::site::{SiteFrame, SiteSection, problem};
 use assignment::AssignmentPage;

@@ -1,5 +1,6 @@
 //! Labelled fields and notes, for the forms of dialogs and of the editor. `static/css/form.css` has their styles.
 
+use partitura_format::typed_decimal;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -73,9 +74,17 @@ pub fn TextField(props: &FieldProps) -> Html {
 #[partitura_component::component]
 pub fn NumberField(props: &FieldProps) -> Html {
     let typed = use_state(String::new);
-    let is_typed = typed
-        .parse::<f64>()
-        .is_ok_and(|number| props.value.parse() == Ok(number));
+    let has_decimals = props.has_decimals;
+    // A browser's number input silently drops a decimal comma, so decimals are typed as text.
+    let number_in = move |text: &str| match has_decimals {
+        true => typed_decimal(text).unwrap_or_default(),
+        false => text.to_owned(),
+    };
+    let number = number_in(&typed);
+    let is_typed = number == *props.value
+        || number
+            .parse::<f64>()
+            .is_ok_and(|number| props.value.parse() == Ok(number));
     let value = if is_typed {
         (*typed).clone().into()
     } else {
@@ -83,15 +92,16 @@ pub fn NumberField(props: &FieldProps) -> Html {
     };
     let oninput = props.on_input.reform(move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        typed.set(text.clone());
-        text
+        let number = number_in(&text);
+        typed.set(text);
+        number
     });
     let control = html! {
         <input
             class="field"
-            type="number"
-            min="0"
-            step={props.has_decimals.then_some("any")}
+            type={if has_decimals { "text" } else { "number" }}
+            inputmode={has_decimals.then_some("decimal")}
+            min={(!has_decimals).then_some("0")}
             data-field={props.name.clone()}
             placeholder={props.placeholder}
             {value}

@@ -1,6 +1,7 @@
 //! The UI components that the whole page shares. A record, a process's state, a metric, a table and a band are each
 //! drawn by one component here. Their styles are in `static/css/components.css` and `static/css/record-chip.css`.
 
+pub mod banner;
 pub mod button;
 pub mod code_block;
 pub mod data_table;

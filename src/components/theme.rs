@@ -1,14 +1,14 @@
 //! The theme: dark, light, or that of the system.
 
 use super::icon::{Icon, icon_svg};
-use crate::browser::{media, storage};
+use crate::browser::media;
+use crate::store;
+use partitura_store::Preferences;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::MediaQueryList;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
-
-const STORED_AS: &str = "partitura.theme";
 
 partitura_format::table! {
     /// The theme that the user has chosen, with its name and icon.
@@ -68,20 +68,16 @@ pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
 impl Theme {
     /// Returns the stored theme, or `System` if none is stored.
     pub fn stored() -> Self {
-        let stored = storage().and_then(|storage| storage.get_item(STORED_AS).ok().flatten());
-        // Older versions stored the name in quotes.
-        match stored.as_deref().map(|name| name.trim_matches('"')) {
-            Some("dark") => Theme::Dark,
-            Some("light") => Theme::Light,
+        match &*store::read::<Preferences>().theme {
+            "dark" => Theme::Dark,
+            "light" => Theme::Light,
             _ => Theme::System,
         }
     }
 
     /// Stores the choice, if this browser can.
     pub fn store(self) {
-        if let Some(storage) = storage() {
-            let _ = storage.set_item(STORED_AS, self.name());
-        }
+        store::change(|preferences: &mut Preferences| preferences.theme = self.name().to_owned());
     }
 
     pub fn name(self) -> &'static str {

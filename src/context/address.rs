@@ -15,6 +15,9 @@ use partitura_run::{Plan, Run};
 use partitura_scene::lesson::live;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
+use web_sys::js_sys::{decode_uri_component, encode_uri_component};
+
+const SEARCH: &str = "#search;";
 
 #[derive(Default)]
 pub(super) struct OpenedLink {
@@ -26,7 +29,7 @@ pub(super) struct OpenedLink {
 
 /// Whether the address names no run, so that the start page or a [`SitePage`] is shown.
 pub(super) fn is_start() -> bool {
-    fragment().len() <= 1 || is_calculator() || site_page().is_some()
+    fragment().len() <= 1 || is_calculator() || search_query().is_some() || site_page().is_some()
 }
 
 pub(super) fn site_page() -> Option<SitePage> {
@@ -49,6 +52,22 @@ pub fn is_calculator() -> bool {
 pub fn leave_calculator() {
     if is_calculator() {
         replace("#");
+    }
+}
+
+/// Returns the query of a URL such as `#search;hot%20key`, which opens the start page with the results.
+pub fn search_query() -> Option<String> {
+    let fragment = fragment();
+    let query = fragment.strip_prefix(SEARCH)?;
+    // A link that is cut off within an escape keeps its text.
+    Some(decode_uri_component(query).map_or_else(|_| query.to_owned(), String::from))
+}
+
+/// Writes the query of the start page into the URL, so that a reload and Back return to its results.
+pub fn write_search_query(query: &str) {
+    match query.trim() {
+        "" => replace(&home()),
+        query => replace(&format!("{}{SEARCH}{}", home(), encode_uri_component(query))),
     }
 }
 
@@ -106,7 +125,7 @@ pub fn scenario() -> Revision {
 }
 
 /// Today's revision of the cluster without a lesson.
-pub(super) fn empty_cluster() -> Revision {
+fn empty_cluster() -> Revision {
     Revision::current(EMPTY).expect("invariant scenario-is-valid: the empty cluster is built in")
 }
 
@@ -117,7 +136,7 @@ pub fn live() -> Playback {
 }
 
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.
-pub(super) fn plain(lesson: Revision) -> Playback {
+fn plain(lesson: Revision) -> Playback {
     let plan = Plan::new(Rc::new(built_in(lesson)));
     Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
 }
@@ -170,6 +189,7 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
                 encoding: link.view_as,
                 path: link.path,
                 is_moment: link.at_us.is_some() && link.step.is_none(),
+                is_summary: link.is_summary,
                 origin: link.origin,
             },
         },
@@ -243,7 +263,7 @@ pub(super) fn write(link: &Link) {
     follow_with_folder();
 }
 
-fn replace(address: &str) {
+pub(super) fn replace(address: &str) {
     let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(address));
 }
 

@@ -82,6 +82,11 @@ pub async fn text_of(file: &File) -> Result<String, String> {
     if file.size() > MAX_BYTES {
         return Err("it is too large for a scenario".to_owned());
     }
+    whole_text_of(file).await
+}
+
+/// Reads the text of a chosen file of any size.
+pub async fn whole_text_of(file: &File) -> Result<String, String> {
     let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
     text.ok_or_else(|| "it cannot be read".to_owned())
 }

@@ -7,18 +7,15 @@
 pub mod address;
 pub mod article;
 pub mod files;
-mod kept;
 mod layout;
 pub mod library;
 mod navigation;
 mod notices;
 mod pace;
 mod proof;
-pub mod recent_files;
 mod state;
 pub mod title;
 
-pub use kept::{Keep, Kept};
 pub use layout::{MenuKind, PageLayout, Pane, PanelTab, SitePage};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;
@@ -53,6 +50,8 @@ struct Shared {
     /// The URL path that the page last opened or wrote.
     path: RefCell<String>,
     revisions: Dispatch<Revisions>,
+    /// What [`use_after_intent`] has registered.
+    after_intent: RefCell<Vec<Callback<RunContext>>>,
 }
 
 /// How two compared runs differ.
@@ -84,6 +83,7 @@ pub fn RunProvider(props: &ChildrenProps) -> Html {
             fragment: RefCell::new(address::fragment()),
             path: RefCell::new(address::path()),
             revisions,
+            after_intent: RefCell::default(),
         }));
         context.report(problems);
         context
@@ -99,6 +99,14 @@ pub fn RunProvider(props: &ChildrenProps) -> Html {
 pub fn use_run(pace: Pace) -> RunContext {
     use_revision(pace);
     use_context().expect("invariant run-is-provided: each component is inside RunProvider")
+}
+
+/// Calls `listener` within each change that carries out an intent or opens a run, for as long as the page is open. What
+/// the user has made is saved from here, because a render may come too late, or never.
+#[hook]
+pub fn use_after_intent<F: Fn(RunContext) + 'static>(listener: F) {
+    let context = use_run(Pace::Still);
+    use_memo((), |()| context.0.after_intent.borrow_mut().push(listener.into()));
 }
 
 /// Returns a number that grows after each change, and at `pace` while the run plays. The calling component is rendered
@@ -140,16 +148,31 @@ impl RunContext {
     /// every frame.
     pub fn advance<R>(&self, step: impl FnOnce(&mut PageState) -> (R, Option<DuePart>)) -> R {
         let mut page = self.0.page.borrow_mut();
+        let intents = page.counts.intents;
         let (result, due) = step(&mut page);
+        let has_intent = page.counts.intents != intents;
+        drop(page);
+        self.after_change(has_intent, due);
+        result
+    }
+
+    /// Saves what a change has done, and then shows it.
+    fn after_change(&self, has_intent: bool, due: Option<DuePart>) {
+        let mut page = self.0.page.borrow_mut();
+        page.save_place();
         let message = page.take_message();
         drop(page);
+        if has_intent {
+            for listener in self.0.after_intent.borrow().iter() {
+                listener.emit(self.clone());
+            }
+        }
         if let Some(message) = message {
             self.say(message);
         }
         if let Some(due) = due {
             self.0.revisions.reduce_mut(|revisions| revisions.advance(due));
         }
-        result
     }
 
     /// Carries out an intent. A toast says why if it is refused.

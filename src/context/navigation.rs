@@ -1,10 +1,11 @@
 //! Opens links, lessons and files, and writes the link of the run into the address bar.
 
-use super::{PageState, Problems, RunContext, address, article, files, recent_files};
+use super::{PageState, Problems, RunContext, address, article, files};
+use crate::store;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::PathId;
-use partitura_run::link::LinkedPage;
 use partitura_run::playback::Playback;
+use partitura_store::RecentFiles;
 use web_sys::Element;
 use yew::platform::spawn_local;
 
@@ -39,22 +40,19 @@ impl RunContext {
         self.report(opened.problems);
     }
 
-    /// Reports that a lesson could not be loaded. The open run stays, and its link is restored to the address bar.
+    /// Reports that a lesson could not be loaded. What was open stays, and gets its address back.
     fn lesson_is_missing(&self) {
-        // Accept the failed URL as opened, and mark the page as touched below, so that the run's link overwrites it.
-        self.take_address();
-        self.change(|page| {
-            // The start page's run has no timeline, so an empty cluster is opened instead.
-            if page.layout.is_at_start {
-                page.open_link(Some(address::plain(address::empty_cluster())), LinkedPage::default());
-            }
-            page.is_touched = true;
-        });
-        let advice = "Check the connection, then reload the page and choose the lesson again.";
-        self.report(Problems::beside_the_run(
-            "This lesson did not arrive.",
-            vec![advice.to_owned()],
-        ));
+        let advice = "Check the connection, then choose the lesson again.";
+        let mut problems = Problems::beside_the_run("This lesson did not arrive.", vec![advice.to_owned()]);
+        if self.read().layout.is_at_start {
+            address::replace(&format!("{}{}", self.0.path.borrow(), self.0.fragment.borrow()));
+            problems.outcome.clear();
+        } else {
+            // Accept the failed URL as opened, and mark the page as touched, so that the run's link overwrites it.
+            self.take_address();
+            self.change(|page| page.is_touched = true);
+        }
+        self.report(problems);
     }
 
     /// Opens a built-in lesson, adding a history entry.
@@ -74,7 +72,7 @@ impl RunContext {
         let is_kept = origin
             .file
             .as_ref()
-            .is_some_and(|text| recent_files::keep(name, text).is_some());
+            .is_some_and(|text| store::try_change(|files: &mut RecentFiles| files.add(name, text)));
         if !is_kept {
             self.say("The browser cannot keep this file, so it is not in the list.");
         }
@@ -82,7 +80,7 @@ impl RunContext {
         // Add a history entry for the file's run. `take_address` allows the page to overwrite its URL.
         address::push_without_link();
         self.take_address();
-        self.change(|page| page.open_own(Playback::new(run), origin));
+        self.change(|page| page.open_file(Playback::new(run), origin));
         // Without a notice, this closes the banner with any earlier problems.
         self.report(left_out);
         self.write_address();
@@ -90,16 +88,15 @@ impl RunContext {
 
     /// Opens a file that was opened before.
     pub fn reopen_file(&self, name: &str) {
-        self.open_file(
-            name,
-            recent_files::text(name).ok_or_else(|| "the browser no longer has it".to_owned()),
-        );
+        let text = store::read::<RecentFiles>().text(name).map(str::to_owned);
+        self.open_file(name, text.ok_or_else(|| "the browser no longer has it".to_owned()));
     }
 
-    /// Writes the link of the current moment into the address bar, unless the address bar has a link that has not been
-    /// opened yet.
+    /// Writes the link of the current moment into the address bar, unless no run is open, or the address bar has a
+    /// link that has not been opened yet.
     pub fn write_address(&self) {
-        if *self.0.fragment.borrow() == address::fragment() && !address::is_live() {
+        let is_opened = *self.0.fragment.borrow() == address::fragment();
+        if is_opened && !self.read().layout.is_at_start && !address::is_live() {
             address::write(&self.read().link());
             self.take_address();
         }

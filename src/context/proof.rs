@@ -2,12 +2,9 @@
 //! still open.
 
 use super::{RunContext, address};
-use gloo::storage::{SessionStorage, Storage};
-use gloo::utils::window;
+use crate::store;
 use partitura_lesson::practice::OpenedProof;
-
-/// The key in the tab's session storage for the opened proof, so that the user can return from it after a reload.
-const STORAGE_KEY: &str = "partitura.proof";
+use partitura_store::TabState;
 
 #[derive(Default)]
 pub struct ProofState {
@@ -19,11 +16,7 @@ pub struct ProofState {
 impl ProofState {
     /// Restores the proof that this browser tab had open before a reload.
     pub(super) fn restore() -> Self {
-        let stored = if has_storage() {
-            SessionStorage::get::<OpenedProof>(STORAGE_KEY).ok()
-        } else {
-            None
-        };
+        let stored = store::read::<TabState>().proof;
         let last = stored.filter(|last| last.has_lesson_of(&address::fragment()));
         let is_open = last.is_some();
         let restored = Self { last, is_open };
@@ -38,16 +31,9 @@ impl ProofState {
         self.store();
     }
 
-    /// Saves the open proof in session storage, or deletes the entry if none is open. Without storage, only Back leads
-    /// to the question after a reload.
+    /// Saves the open proof, so that the user can return from it after a reload.
     fn store(&self) {
-        if !has_storage() {
-            return;
-        }
-        match self.open() {
-            Some(proof) => _ = SessionStorage::set(STORAGE_KEY, proof),
-            None => SessionStorage::delete(STORAGE_KEY),
-        }
+        store::change(|tab: &mut TabState| tab.proof = self.open().cloned());
     }
 
     /// The proof whose run is on the screen. The person may have changed that run.
@@ -65,11 +51,6 @@ impl ProofState {
     pub(super) fn is_at_a_moment(&self) -> bool {
         self.last.as_ref().is_some_and(OpenedProof::is_of_a_moment) && self.is_unchanged()
     }
-}
-
-/// Whether session storage is available. Check this first, because `gloo` throws if the browser denies access.
-fn has_storage() -> bool {
-    matches!(window().session_storage(), Ok(Some(_)))
 }
 
 impl RunContext {

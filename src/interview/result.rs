@@ -1,18 +1,19 @@
 //! The result page of the study plan: the wrong guesses, and a link to the answers to say aloud.
 
-use crate::context::Kept;
 use crate::site::use_first_focus;
-use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId, PathPage};
+use crate::store::use_stored;
+use partitura_lesson::practice::{JudgedGuess, PathId, PathPage, SavedGuesses};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, question_of};
 use yew::prelude::*;
-use yewdux::use_store_value;
 
 /// Renders the result of the study plan: how many guesses were right, and a card for each wrong one.
 #[partitura_component::component]
 pub(super) fn PathResult() -> Html {
     let heading = use_first_focus(());
-    let kept = use_store_value::<Kept<JudgedGuesses>>();
-    let guesses = || BEFORE_AN_INTERVIEW.iter().flat_map(|lesson| kept.0.of(lesson));
+    let saved = use_stored::<SavedGuesses>();
+    let judged = saved.judged();
+    let of_lesson = |lesson: &'static str| judged.iter().copied().filter(move |guess| guess.lesson == lesson);
+    let guesses = || BEFORE_AN_INTERVIEW.into_iter().flat_map(of_lesson);
     let missed = || guesses().filter(|guess| !guess.is_right);
     let count = guesses().count();
     let wrong = missed().count();
@@ -40,11 +41,8 @@ pub(super) fn PathResult() -> Html {
 
 /// Renders a wrong guess with the right answer, and a link back to its step.
 fn card(guess: &JudgedGuess) -> Html {
-    let way_back = format!(
-        "See it again: step {} of “{}”",
-        guess.step,
-        question_of(&guess.lesson).unwrap_or("")
-    );
+    let (lesson, step) = guess.step_today();
+    let way_back = format!("See it again: step {step} of “{}”", question_of(lesson).unwrap_or(""));
     html! {
         <li class="practice-box">
             <h2>{ &guess.question }</h2>
@@ -52,7 +50,7 @@ fn card(guess: &JudgedGuess) -> Html {
                 <dt>{ "You said" }</dt><dd>{ &guess.given }</dd>
                 <dt>{ "The answer" }</dt><dd><b>{ &guess.answer }{ ". " }</b>{ &guess.why }</dd>
             </dl>
-            <a href={PathId::Interview.address_of(&guess.lesson, Some(guess.step))}>{ way_back }</a>
+            <a href={guess.address(PathId::Interview)}>{ way_back }</a>
         </li>
     }
 }

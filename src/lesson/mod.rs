@@ -5,8 +5,6 @@ pub mod attempts;
 pub mod caption;
 pub mod control;
 pub mod editor;
-pub mod guesses;
-pub mod progress;
 pub mod takeover;
 pub mod text;
 pub mod verdict;

@@ -5,7 +5,7 @@ use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
-use crate::context::{Pace, address, use_run};
+use crate::context::{Pace, RunContext, address, use_run};
 use partitura_handbook::lesson_address;
 use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Situation, Span, Step, Text};
@@ -28,6 +28,8 @@ struct LessonTextModel<'a> {
     can_fold: bool,
     /// Collapses the text panel.
     on_fold: Callback<MouseEvent>,
+    /// Forgets the reader's guesses. `None` if the lesson does not offer that now.
+    on_start_again: Option<Callback<MouseEvent>>,
 }
 
 #[partitura_component::component]
@@ -41,7 +43,17 @@ pub fn LessonText() -> Html {
         on_intent: context.on_intent(),
         can_fold: !page.playback.is_lesson() || page.layout.has_lesson_tools,
         on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
+        on_start_again: page
+            .can_start_again()
+            .then(|| context.callback(|context, click| start_again(context, &click))),
     })
+}
+
+fn start_again(context: &RunContext, click: &MouseEvent) {
+    // The second half of a double click on Back lands on this button.
+    if click.detail() <= 1 && gloo::dialogs::confirm("Forget your guesses in this lesson, and start it again?") {
+        context.change(|page| page.playback.forget_guesses());
+    }
 }
 
 /// Renders the text for the phase of the open step: its question, the wait for the answer, the situation until its clip
@@ -287,9 +299,15 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     } else {
         None
     };
-    let back = button("quiet", "back")
-        .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
-        .on(shown.on_intent.reform(|_| Intent::PreviousStep));
+    let back = match &shown.on_start_again {
+        Some(start_again) => button("quiet", "start-again")
+            .on(start_again.clone())
+            .text("Start again"),
+        None => button("quiet", "back")
+            .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
+            .on(shown.on_intent.reform(|_| Intent::PreviousStep))
+            .text("Back"),
+    };
     let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
     let finish = shown.on_intent.reform(|_| Intent::FinishClip);
 
@@ -343,7 +361,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     };
     html! {
         <div class="lesson-foot">
-            <div class="lesson-nav">{ back.text("Back") }{ forward }</div>
+            <div class="lesson-nav">{ back }{ forward }</div>
             if !shown.playback.is_asking() && let Some(next) = next { <p class="lesson-next">{ next.question }</p> }
         </div>
     }

@@ -1,14 +1,15 @@
 //! The token that the page sends to its server: the full one from `#live;token=T`, or the one from `#live;read-only=T`.
 
 use crate::context::address;
-use web_sys::Storage;
-
-const STORAGE_KEY: &str = "partitura.live-token";
+use crate::store;
+use partitura_store::TabState;
 
 /// Returns the token for the page's requests, if it has one.
 pub(super) fn current() -> Option<String> {
     // A read-only link stays read-only in a tab that has had the full token.
-    read_only().or_else(address::live_token).or_else(stored)
+    read_only()
+        .or_else(address::live_token)
+        .or_else(|| store::read::<TabState>().live_token)
 }
 
 /// Returns the token of a read-only link. It stays in the address, so that the link can be passed on.
@@ -22,20 +23,12 @@ pub(super) fn read_only() -> Option<String> {
 /// Moves the full token from the address into the tab's storage, because an address gets projected and copied. Returns
 /// whether the address changes. Without storage the token stays, or the page would lose it.
 pub(super) fn move_out_of_address() -> bool {
-    let (Some(token), Some(storage)) = (address::live_token(), storage()) else {
+    let Some(token) = address::live_token() else {
         return false;
     };
-    if storage.set_item(STORAGE_KEY, &token).is_err() {
-        return false;
+    let is_stored = store::try_change(|tab: &mut TabState| tab.live_token = Some(token));
+    if is_stored {
+        address::redirect("#live");
     }
-    address::redirect("#live");
-    true
-}
-
-fn stored() -> Option<String> {
-    storage()?.get_item(STORAGE_KEY).ok()?
-}
-
-fn storage() -> Option<Storage> {
-    gloo::utils::window().session_storage().ok()?
+    is_stored
 }

@@ -5,8 +5,8 @@ use super::missed_guesses::MissedGuesses;
 use super::parts::{ChoiceList, go_to, subject_options};
 use super::progress::{ProgressHandle, ProgressMsg};
 use super::progress_file::ProgressFile;
-use crate::browser::storage;
 use crate::site::use_first_focus;
+use crate::store::{SAFARI_LIMIT, use_is_saved};
 use partitura_format::counted;
 use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
 use std::collections::BTreeSet;
@@ -62,7 +62,7 @@ pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
             <h2>{ format!("All {} questions", progress.bank.questions().count()) }</h2>
             { for progress.bank.subjects.iter().map(subject) }
             <ForgetAnswers progress={progress.clone()} />
-            <ProgressFile />
+            <ProgressFile progress={progress.clone()} />
         </main>
     }
 }
@@ -141,21 +141,13 @@ fn true_or_false_button(progress: &ProgressHandle) -> Html {
     let Some(subject) = progress.bank.subjects.iter().find(|subject| subject.is_true_or_false()) else {
         return Html::default();
     };
-    let options = RoundOptions {
-        subject: Some(subject.id.clone()),
-        ..progress.memory.options.clone()
-    };
-    let start = start_round(progress, || ProgressMsg::StartRound);
-    let progress = progress.dispatcher();
-    let onclick = move |event| {
-        progress.dispatch(ProgressMsg::Choose(options.clone()));
-        start.emit(event);
-    };
+    let id = subject.id.clone();
+    let onclick = start_round(progress, move || ProgressMsg::StartRoundOn(id.clone()));
     html! { <button class="quiet" {onclick}>{ &subject.title }</button> }
 }
 
 /// Returns a click handler that starts a round by dispatching `msg`, and shows the first question.
-pub fn start_round(progress: &ProgressHandle, msg: fn() -> ProgressMsg) -> Callback<MouseEvent> {
+pub fn start_round(progress: &ProgressHandle, msg: impl Fn() -> ProgressMsg + 'static) -> Callback<MouseEvent> {
     let progress = progress.dispatcher();
     Callback::from(move |_| {
         progress.dispatch(msg());
@@ -165,7 +157,7 @@ pub fn start_round(progress: &ProgressHandle, msg: fn() -> ProgressMsg) -> Callb
 
 /// Offers a round of the missed questions, if there are any.
 pub fn repeat_button(progress: &ProgressHandle) -> Html {
-    let missed = progress.memory.missed().count();
+    let missed = progress.memory.missed(&progress.bank).count();
     html! {
         if missed > 0 {
             <button class="quiet" onclick={start_round(progress, || ProgressMsg::RepeatMissed)}>
@@ -184,11 +176,15 @@ struct ForgetProps {
 #[partitura_component::component]
 fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
     let forgotten = use_state(|| None::<PracticeMemory>);
+    let is_saved = use_is_saved::<PracticeMemory>();
     let (text, button) = match *forgotten {
-        Some(_) => ("Your answers are forgotten.", Some("Undo")),
-        None if storage().is_none() => ("This browser blocks storage, so your answers are not saved.", None),
+        Some(_) => ("Your answers are forgotten.".to_owned(), Some("Undo")),
+        None if !is_saved => (
+            "This browser's storage is full or blocked, so your answers are not saved.".to_owned(),
+            None,
+        ),
         None => (
-            "Only this browser remembers your answers.",
+            format!("Only this browser remembers your answers. {SAFARI_LIMIT}"),
             progress.memory.has_answers().then_some("Forget my answers"),
         ),
     };

@@ -1,10 +1,9 @@
 //! The lesson questions that the user got wrong. Each is asked again in its lesson, with its picture.
 
 use crate::browser::today;
-use crate::context::Kept;
-use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId};
+use crate::store::use_stored;
+use partitura_lesson::practice::{PathId, SavedGuesses};
 use yew::prelude::*;
-use yewdux::use_store_value;
 
 /// The maximum number of missed guesses listed. More would push the round off the screen; the rest appear once these
 /// are answered.
@@ -13,8 +12,8 @@ const MAX: usize = 3;
 /// Links to the first few lesson steps at which the user guessed wrong, and which are due to be asked again.
 #[partitura_component::component]
 pub fn MissedGuesses() -> Html {
-    let kept = use_store_value::<Kept<JudgedGuesses>>();
-    let due: Vec<&JudgedGuess> = kept.0.due(today()).collect();
+    let saved = use_stored::<SavedGuesses>();
+    let due = saved.due(today());
     html! {
         if !due.is_empty() {
             <section class="practice-box practice-missed" data-testid="missed-guesses">
@@ -22,7 +21,7 @@ pub fn MissedGuesses() -> Html {
                 <ul class="practice-list">
                     for guess in due.iter().take(MAX) {
                         <li>
-                            <a href={PathId::Practice.address_of(&guess.lesson, Some(guess.step))}>{ &guess.question }</a>
+                            <a href={guess.address(PathId::Practice)}>{ &guess.question }</a>
                         </li>
                     }
                 </ul>

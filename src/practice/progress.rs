@@ -1,16 +1,12 @@
 //! The practice progress that the pages share, and its persistence in the browser's storage.
 
-use crate::browser::storage;
-use gloo::events::EventListener;
-use gloo::utils::window;
+use crate::store::{self, use_stored};
 use partitura_engine::base::Random;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::{MadePoints, PracticeMemory, QuestionBank, RoundOptions};
 use std::rc::Rc;
 use web_sys::js_sys::Math;
 use yew::prelude::*;
-
-pub const STORAGE_KEY: &str = "partitura.practice";
 
 /// The question bank, and the user's progress through it.
 #[derive(Clone)]
@@ -31,6 +27,8 @@ pub type ProgressHandle = UseReducerHandle<PracticeProgress>;
 pub enum ProgressMsg {
     Choose(RoundOptions),
     StartRound,
+    /// Starts a round on the subject with that id. The chosen subject stays.
+    StartRoundOn(String),
     /// Starts a round on the lessons of the interview study plan.
     StartPathRound,
     RepeatMissed,
@@ -65,6 +63,8 @@ pub enum ProgressMsg {
     Restore(PracticeMemory),
     /// Another tab has changed the storage.
     TakeStoredAnswers,
+    /// A progress file has replaced what was stored.
+    TakeStored,
 }
 
 impl Reducible for PracticeProgress {
@@ -72,15 +72,35 @@ impl Reducible for PracticeProgress {
 
     /// Applies `msg` to the user's progress, and saves that in the browser's storage.
     fn reduce(mut self: Rc<Self>, msg: ProgressMsg) -> Rc<Self> {
-        // Only user actions are saved, and not a tick of the timer (`Think`) or the answers of another tab. Otherwise
-        // an idle tab would overwrite the round of an active one.
-        let is_stored = !matches!(msg, ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers);
-        let Self { bank, memory } = Rc::make_mut(&mut self);
+        let progress = Rc::make_mut(&mut self);
+        match msg {
+            // Only user actions are saved. Otherwise an idle tab would overwrite the round of an active one.
+            ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers | ProgressMsg::TakeStored => progress.apply(msg),
+            _ => store::change(|stored: &mut PracticeMemory| {
+                progress.memory.take_answers(stored.clone());
+                progress.apply(msg);
+                stored.clone_from(&progress.memory);
+            }),
+        }
+        self
+    }
+}
+
+impl PracticeProgress {
+    fn apply(&mut self, msg: ProgressMsg) {
+        let Self { bank, memory } = self;
         match msg {
             ProgressMsg::Choose(options) => memory.options = options,
             ProgressMsg::StartRound => memory.start_round(bank, &mut random()),
+            ProgressMsg::StartRoundOn(subject) => {
+                let options = RoundOptions {
+                    subject: Some(subject),
+                    ..memory.options.clone()
+                };
+                memory.start_round_with(&options, bank, &mut random());
+            }
             ProgressMsg::StartPathRound => memory.start_round_on(&BEFORE_AN_INTERVIEW, bank, &mut random()),
-            ProgressMsg::RepeatMissed => memory.repeat_missed(&mut random()),
+            ProgressMsg::RepeatMissed => memory.repeat_missed(bank, &mut random()),
             ProgressMsg::Write { id, notes } => memory.card_mut(&id).notes = notes,
             ProgressMsg::Think { id, ms } => {
                 let card = memory.card_mut(&id);
@@ -94,13 +114,9 @@ impl Reducible for PracticeProgress {
             ProgressMsg::AnswerInRound { is_known } => memory.answer_in_round(is_known),
             ProgressMsg::Forget => memory.forget(),
             ProgressMsg::Restore(earlier) => memory.restore(earlier),
-            ProgressMsg::TakeStoredAnswers => memory.take_answers(stored_memory(bank)),
+            ProgressMsg::TakeStoredAnswers => memory.take_answers(store::read()),
+            ProgressMsg::TakeStored => *memory = stored_memory(bank),
         }
-        // Without a storage, the progress lasts until the page is closed.
-        if is_stored && let Some(storage) = storage() {
-            let _ = storage.set_item(STORAGE_KEY, &memory.to_json());
-        }
-        self
     }
 }
 
@@ -109,8 +125,7 @@ pub fn random() -> Random {
 }
 
 fn stored_memory(bank: &QuestionBank) -> PracticeMemory {
-    let text = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten());
-    PracticeMemory::from_json(&text.unwrap_or_default(), bank)
+    store::read::<PracticeMemory>().fitted_to(bank)
 }
 
 /// Returns the progress stored in this browser, kept in sync with the answers given in other tabs.
@@ -121,11 +136,9 @@ pub fn use_progress(bank: &Rc<QuestionBank>) -> ProgressHandle {
         memory: stored_memory(bank),
     });
     let dispatcher = progress.dispatcher();
-    use_effect_with((), move |()| {
-        let listener = EventListener::new(&window(), "storage", move |_| {
-            dispatcher.dispatch(ProgressMsg::TakeStoredAnswers);
-        });
-        move || drop(listener)
+    let stored = use_stored::<PracticeMemory>();
+    use_effect_with(stored, move |_| {
+        dispatcher.dispatch(ProgressMsg::TakeStoredAnswers);
     });
     progress
 }

@@ -1,73 +1,57 @@
-//! Exports and imports all of the user's progress as a file, to move it to another browser.
+//! The buttons that save all of the user's progress as a file and load it, to move it to another browser.
 
-use crate::browser::{save, storage};
+use super::progress::{ProgressHandle, ProgressMsg};
 use crate::components::file_button::file_button;
-use crate::context::{Keep, files};
+use crate::context::{Pace, files, use_run};
 use crate::site::problem;
-use partitura_exam::{Homework, MockInterview, OnCallMemory, pack, unpack};
-use partitura_lesson::practice::JudgedGuesses;
+use crate::store::{load_progress, save_progress};
 use web_sys::File;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The first line of the file.
-const TITLE: &str = "Progress in Partitura. Open it with Flashcards, Load progress.";
-const KEYS: [&str; 6] = [
-    crate::lesson::progress::DONE,
-    super::progress::STORAGE_KEY,
-    JudgedGuesses::KEY,
-    Option::<MockInterview>::KEY,
-    OnCallMemory::KEY,
-    Homework::KEY,
-];
-
-fn stored() -> Vec<(String, String)> {
-    let entry = |key: &str| Some((key.to_owned(), storage()?.get_item(key).ok()??));
-    KEYS.into_iter().filter_map(entry).collect()
+#[derive(PartialEq, Properties)]
+pub struct ProgressFileProps {
+    pub progress: ProgressHandle,
 }
 
-async fn load(file: &File) -> Result<(), &'static str> {
-    let text = files::text_of(file).await.unwrap_or_default();
-    let packed = text.strip_prefix(TITLE).ok_or("is no file of progress")?;
-    let entries: Vec<(String, String)> = unpack(packed).ok_or("is damaged")?;
-    if stored().is_empty() || gloo::dialogs::confirm("Replace the progress of this browser by that of the file?") {
-        for (key, value) in entries.iter().filter(|(key, _)| KEYS.contains(&key.as_str())) {
-            storage()
-                .and_then(|storage| storage.set_item(key, value).ok())
-                .ok_or("cannot be kept by this browser")?;
-        }
-        let _ = gloo::utils::window().location().reload();
-    }
-    Ok(())
-}
-
-/// The buttons that save the browser's stored progress as a file, and load it from one. Hidden if storage is blocked.
 #[partitura_component::component]
-pub fn ProgressFile() -> Html {
+pub fn ProgressFile(ProgressFileProps { progress }: &ProgressFileProps) -> Html {
     let refusal = use_state(|| None::<String>);
     let refuse = refusal.setter();
-    let on_files = Callback::from(move |files: Vec<File>| {
+    let progress = progress.dispatcher();
+    let on_files = use_run(Pace::Still).callback(move |context, files: Vec<File>| {
+        let context = context.clone();
         let refuse = refuse.clone();
+        let progress = progress.clone();
         spawn_local(async move {
             let Some(file) = files.first() else { return };
-            refuse.set(load(file).await.err().map(|why| format!("{} {why}.", file.name())));
+            let outcome = text_of(file).await.and_then(|text| load_progress(&text));
+            if outcome == Ok(true) {
+                progress.dispatch(ProgressMsg::TakeStored);
+                context.say("The progress is loaded.");
+            }
+            refuse.set(
+                outcome
+                    .err()
+                    .map(|why| format!("{} cannot be loaded: {why}.", file.name())),
+            );
         });
     });
-    let onclick = |_| {
-        save(
-            "partitura-progress.txt",
-            "text/plain",
-            &*format!("{TITLE}\n{}\n", pack(&stored())),
-        );
-    };
     html! {
-        if storage().is_some() {
+        <>
             { (*refusal).clone().map(problem) }
             <p class="practice-buttons">
-                <button class="quiet" {onclick}>{ "Save progress as a file" }</button>
+                <button class="quiet" onclick={|_| save_progress()}>{ "Save progress as a file" }</button>
                 // `false` allows only one file.
                 { file_button("Load progress", false, &on_files) }
             </p>
-        }
+        </>
     }
+}
+
+async fn text_of(file: &File) -> Result<String, String> {
+    if file.size() > partitura_store::ProgressFile::MAX_BYTES as f64 {
+        return Err("it is too large for a progress file".to_owned());
+    }
+    files::whole_text_of(file).await
 }

@@ -19,6 +19,9 @@ pub(super) struct SearchFieldProps {
     #[prop_or_default]
     pub query: String,
     pub takes_focus: bool,
+    /// Called with each new query.
+    #[prop_or_default]
+    pub on_query: Callback<String>,
     /// Called when a result is chosen.
     #[prop_or_default]
     pub on_leave: Callback<()>,
@@ -47,7 +50,10 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     });
     let found = use_memo(((*query).clone(), kept.clone()), |(query, kept)| kept.index.find(query));
     let setter = query.setter();
-    let set_query = Callback::from(move |text: String| setter.set(text));
+    let set_query = props.on_query.reform(move |text: String| {
+        setter.set(text.clone());
+        text
+    });
     let oninput = set_query.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let suggest = set_query.reform(|word: &'static str| {
         focus(FIELD_ID);

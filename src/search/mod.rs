@@ -6,7 +6,7 @@ mod results;
 
 use crate::browser::focus;
 use crate::components::dialog::Dialog;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, RunContext, address, use_run};
 use field::{FIELD_ID, SearchField};
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
@@ -61,6 +61,14 @@ pub fn StartSearch() -> Html {
             early
         })
     });
-    let (query, takes_focus) = (*early).clone().unwrap_or_default();
-    html! { <SearchField {query} {takes_focus} /> }
+    let linked = use_memo((), |()| address::search_query().map(|query| (query, true)));
+    let (query, takes_focus) = (*linked).clone().or((*early).clone()).unwrap_or_default();
+    // What was typed before the app was there has no address yet.
+    use_effect_with(query.clone(), |query| {
+        if !query.is_empty() {
+            address::write_search_query(query);
+        }
+    });
+    let on_query = Callback::from(|query: String| address::write_search_query(&query));
+    html! { <SearchField {query} {takes_focus} {on_query} /> }
 }

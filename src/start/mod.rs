@@ -5,13 +5,15 @@ mod live;
 use crate::browser::home;
 use crate::components::button::button;
 use crate::components::icon::Icon;
-use crate::context::{Pace, RunContext, address, files, recent_files, use_run};
+use crate::context::{Pace, RunContext, address, files, use_run};
 use crate::dialogs::sizing;
 use crate::lesson::editor;
 use crate::search::StartSearch;
+use crate::store::{self, use_stored};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use live::Live;
+use partitura_store::RecentFiles;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Url};
 use yew::prelude::*;
@@ -42,7 +44,7 @@ pub fn StartPage() -> Html {
     let portal = |id, part| document().get_element_by_id(id).map(|host| create_portal(part, host));
     html! {
         <>
-            { portal("search", html! { <StartSearch /> }) }
+            { portal("search", html! { <StartSearch key={visit} /> }) }
             { portal("live", html! { <Live /> }) }
             { portal("own-lessons", html! { <OwnLessons /> }) }
         </>
@@ -69,22 +71,21 @@ fn open_article(context: &RunContext, event: &Event) -> Option<()> {
 #[partitura_component::component]
 fn OwnLessons() -> Html {
     let context = use_run(Pace::Still);
-    let redraw = use_force_update();
-    let file = |name: String| {
+    let files = use_stored::<RecentFiles>();
+    let file = |(name, _): (&str, &str)| {
+        let name = name.to_owned();
         let opened = name.clone();
         let removed = name.clone();
-        let redraw = redraw.clone();
         let open = button("", "").on(context.callback(move |context, _| context.reopen_file(&opened)));
         let label = format!("Remove {name} from this list");
         let remove = button("", "")
             .title(label.clone())
             .label(label)
             .on(Callback::from(move |_| {
-                recent_files::remove(&removed);
-                redraw.force_update();
+                store::change(|files: &mut RecentFiles| files.remove(&removed));
             }));
         html! { <li class="own-file">{ open.text(name) }{ remove.icon(Icon::Close) }</li> }
     };
     let write = button("", "write").on(context.callback(|context, _| editor::open(context)));
-    html! { <><li>{ write.text("Write a lesson") }</li>{ for recent_files::names().into_iter().map(file) }</> }
+    html! { <><li>{ write.text("Write a lesson") }</li>{ for files.all().into_iter().map(file) }</> }
 }

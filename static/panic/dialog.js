@@ -3,7 +3,7 @@
 const DIALOG = `
 <dialog class="panic" role="alertdialog" aria-labelledby="panic-title" data-testid="panic">
   <h1 id="panic-title">Partitura has crashed</h1>
-  <p>This is a bug in the page, and you did nothing wrong. Your progress and your work are saved.</p>
+  <p>This is a bug in the page, and you did nothing wrong. <span></span></p>
   <pre></pre>
   <p class="panic-ways">
     <button type="button" value="reload" autofocus>Reload</button>
@@ -18,6 +18,22 @@ export function setRecovery(fragment, label) {
   recovery = { fragment, label };
 }
 
+let store;
+
+/** Takes the app's functions that still work after a panic (`src/store/mod.rs`). */
+export function setStore(isSaved, offerRun) {
+  store = { isSaved, offerRun };
+}
+
+/** Returns the result of a call into the app, or `undefined` if that fails, too. */
+function tryInApp(call) {
+  try {
+    return call();
+  } catch {
+    return undefined;
+  }
+}
+
 /** Shows the dialog with that message, unless it is open already. */
 export function show(message) {
   console.error(message);
@@ -28,13 +44,16 @@ export function show(message) {
   const [reload, leave] = dialog.querySelectorAll("button");
   const { fragment, label } = recovery;
   dialog.querySelector("pre").textContent = message;
+  dialog.querySelector("span").textContent = tryInApp(() => store.isSaved())
+    ? "Your progress and your work are saved."
+    : "Your latest changes may not be saved.";
   if (fragment) reload.textContent = label;
   reload.onclick = () => {
     if (fragment) history.replaceState(null, "", fragment);
     location.reload();
   };
   leave.onclick = () => {
-    if (fragment) offerOnStartPage(fragment);
+    if (fragment) tryInApp(() => store.offerRun(fragment));
     location.assign(partitura.home());
   };
   // The keys of the app would panic again. A teacher has only the remote control, so its key reloads.
@@ -45,14 +64,6 @@ export function show(message) {
   };
   addEventListener("keydown", onKey, { capture: true });
   dialog.showModal();
-}
-
-function offerOnStartPage(fragment) {
-  try {
-    localStorage.setItem("partitura.open", `${fragment} your last run`);
-  } catch {
-    // A browser that keeps nothing is no error.
-  }
 }
 
 // A trap without a panic, as when the memory is full.

@@ -40,7 +40,7 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await expectAccessibleEverywhere(page);
 
   await link(page, "See it again").click();
-  await expect(id(page, "question")).toHaveText(question);
+  await expect(page.locator("#app .lesson-body")).toContainText(`Watch the picture${question}`);
   await page.goBack();
   await link(page, "Say it aloud").click();
   const answers = page.locator(".path-answers").getByRole("listitem");

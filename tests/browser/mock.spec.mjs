@@ -36,9 +36,9 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await expect(id(page, "questions-left")).toHaveText("6 questions left");
   await expectAccessible(page);
   await press(page, "I know enough");
-  await page.getByRole("spinbutton").fill("100000");
+  await page.getByLabel(/^Your estimate/).pressSequentially("99999,3");
   await page.keyboard.press("Enter");
-  await expect(id(page, "verdict")).toContainText(/is out of range.*×/);
+  await expect(id(page, "verdict")).toContainText(/^99999\.3 .*is out of range.*×/);
   await press(page, "Next");
 
   await follow("Open the board");
@@ -49,6 +49,9 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await id(page, "show-task").click();
   await expect(id(page, "task").getByRole("listitem")).toHaveText([/^Costs at most/]);
   await page.keyboard.press("Escape");
+  await press(page, "Pause");
+  await expect(page.locator("dialog:modal")).toContainText("the board is locked");
+  await page.getByRole("dialog").getByRole("button", { name: "Continue" }).click();
   await add(page, "consumers", "mine");
   await page.keyboard.press("Escape");
   await id(page, "test-design").click();
@@ -67,11 +70,12 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await id(page, "cause-hot-key").click();
   await press(page, "Wait");
   await playUntil(page, (expect) => expect(id(page, "verdict")).toBeVisible());
-  await press(page, "Next");
+  // A pause takes neither the reveal away, nor the ticks.
+  for (const name of ["Pause", "Continue", "Next"]) await press(page, name);
   for (const points of [[0, 1], [2]]) {
     await press(page, "Reveal the answer");
     for (const point of points) await page.getByRole("checkbox").nth(point).check();
-    await press(page, "Next");
+    for (const name of ["Pause", "Continue", "Next"]) await press(page, name);
   }
 
   await expect(title).toHaveText("Not yet junior level");
@@ -98,6 +102,10 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   expect(sheets.length).toBeLessThanOrEqual(2);
   const [score, link] = [await title.textContent(), await page.locator("pre").textContent()];
   await press(page, "New interview");
+  await expect(title, "the question was dismissed").toHaveText(score);
+  page.once("dialog", (dialog) => dialog.accept());
+  await press(page, "New interview");
+  await expect(title).toHaveText("A mock interview of 30 minutes");
   await visit(page, link);
   await expect(title).toHaveText(score);
   await visit(page, link.slice(0, -9));

@@ -2,10 +2,11 @@
 //
 //   node monkey.mjs SEED [ACTIONS]    random actions (default 500), 50 in each session
 //   node monkey.mjs SEED MINUTESm     the same for that long: 30m
+//   node monkey.mjs SEED MINUTESm work   only the session about saved work (monkey-work.mjs)
 //   node monkey.mjs SEED steps[:N]    opens every step of every lesson by link (or every Nth), and uses its control
 //
-// A session explores a lesson or the free mode, presents a lesson, takes a mock interview, or marks a class. The last three
-// run on the real clock, and press their keys without waiting for the page.
+// A session explores a lesson or the free mode, presents a lesson, takes a mock interview, marks a class, or saves work.
+// The last four run on the real clock, and press their keys without waiting for the page.
 //
 // After each action it looks for console errors, panics, a blank screen, "null", "undefined" or "NaN" in visible text, and
 // things that stick out of the screen. After each lesson it opens the shared link in a fresh page and compares the digests.
@@ -14,12 +15,13 @@
 
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
+import { startWork } from "./monkey-work.mjs";
 import { serve } from "./server.mjs";
 import { switchOn } from "./support.mjs";
 
-const [seedText = "1", amount = "500"] = process.argv.slice(2);
-if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount)) {
-  console.log("usage: node monkey.mjs SEED [ACTIONS | MINUTESm | steps[:N]]");
+const [seedText = "1", amount = "500", only] = process.argv.slice(2);
+if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount) || (only && only !== "work")) {
+  console.log("usage: node monkey.mjs SEED [ACTIONS | MINUTESm | steps[:N]] [work]");
   process.exit(2);
 }
 const site = await serve();
@@ -58,7 +60,7 @@ const WORDS = ["", " ", "a", "a,b,c", "payments", "<b>x</b>", "x;y=z#%", "lag > 
 
 const browser = await chromium.launch(launchOptions);
 const faults = new Map();
-const counts = { actions: 0, missed: 0, sessions: 0, links: 0 };
+const counts = { actions: 0, missed: 0, sessions: 0, links: 0, saved: 0 };
 let page,
   recent = [],
   errors = [];
@@ -99,7 +101,7 @@ const draw = (which, count = 2) =>
     }, count),
   );
 
-async function open(hash, [width, height] = SIZES[0], hasRealClock = false) {
+async function newContext([width, height], hasRealClock) {
   const context = await browser.newContext({
     viewport: { width, height },
     serviceWorkers: "block",
@@ -110,11 +112,16 @@ async function open(hash, [width, height] = SIZES[0], hasRealClock = false) {
   context.on("weberror", (error) => errors.push(error.error().message));
   context.on("console", (message) => message.type() === "error" && errors.push(message.text()));
   for (const name of ["lesson-tools", "workbench"]) await context.addInitScript(switchOn, name);
+  context.setDefaultTimeout(FROZEN_MS);
+  return context;
+}
+
+async function open(hash, size = SIZES[0], hasRealClock = false) {
+  const context = await newContext(size, hasRealClock);
   const opened = await context.newPage();
   opened.on("crash", () => errors.push("the tab crashed"));
   opened.on("dialog", (dialog) => dialog.dismiss().catch(() => {}));
   opened.on("filechooser", () => {});
-  opened.setDefaultTimeout(FROZEN_MS);
   await opened.goto(base + hash);
   await opened.waitForFunction(() => !document.querySelector("#loading"), null, { polling: 200 });
   return opened;
@@ -301,6 +308,14 @@ const ACTIONS = [
   [7, () => press(pick(["Control+z", "Control+z", "Control+Shift+z"]))],
   [14, () => press(pick(KEYS))],
   [
+    2,
+    async () => {
+      await page.reload();
+      await page.waitForFunction(() => !document.querySelector("#loading"), null, { polling: 200 });
+      return "reload";
+    },
+  ],
+  [
     4,
     async () => {
       const [width, height] = pick(SIZES);
@@ -471,8 +486,19 @@ async function markClass() {
   await act([...times(2, paste), ...times(5, () => click(WAYS_ON)), ...times(3, () => press(pick(KEYS)))], impatiently);
 }
 
+let work;
+
+async function saveWork() {
+  work ??= await startWork({ newContext: () => newContext(SIZES[0], true), base, pick, random, sleep });
+  recent = [];
+  await act(work.actions, () => {});
+  const { checked, lost } = await work.check();
+  counts.saved = checked;
+  for (const name of lost) await report("lost", name);
+}
+
 const exploreAny = () => explore(pick(lessons));
-const SESSIONS = [
+const ALL_SESSIONS = [
   () => explore("empty-cluster;rate=20"),
   present,
   exploreAny,
@@ -480,7 +506,9 @@ const SESSIONS = [
   present,
   exploreAny,
   markClass,
+  saveWork,
 ];
+const SESSIONS = only ? [saveWork] : ALL_SESSIONS;
 
 page = await open("");
 const lessons = [...new Set(await page.$$eval("[data-lesson]", (links) => links.map((link) => link.dataset.lesson)))];
@@ -523,7 +551,7 @@ if (amount.startsWith("steps")) {
     }
   }
 } else {
-  while (!isOver()) {
+  while (!isOver() && browser.isConnected()) {
     await guarded(async () => {
       await SESSIONS[counts.sessions++ % SESSIONS.length]();
       await check();
@@ -536,6 +564,6 @@ await browser.close();
 await site.stop();
 for (const [fault, count] of faults) console.log(`${count} × ${fault}`);
 console.log(
-  `${counts.actions} actions in ${counts.sessions} sessions, ${counts.links} links compared, ${faults.size} faults`,
+  `${counts.actions} actions in ${counts.sessions} sessions, ${counts.links} links compared, ${counts.saved} saved things checked, ${faults.size} faults`,
 );
 process.exit(faults.size ? 1 : 0);

@@ -15,7 +15,7 @@ import {
 /** An incident with a poison pill. */
 const LINK = "./#practice;incident=0";
 const endsWith = (page, text) => playUntil(page, (expect) => expect(id(page, "outcome")).toContainText(text));
-const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("partitura.on-call")));
+const remembered = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("partitura:on-call")).data);
 
 test("a learner on a phone looks, names a wrong cause, sees its fix fail, and then the right one work", async ({
   page,

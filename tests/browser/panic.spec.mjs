@@ -33,7 +33,7 @@ test("a panic shows its message, and the reload restores the step", async ({ pag
   await expectAccessible(page);
   await choose(page, "Reload this step");
   await expect(page).toHaveURL(/#v1;scenario=broker-dies;.*path=interview;step=4$/);
-  await expect(id(page, "question")).toContainText("Who will lead P0?");
+  await expect(page.locator("#app .lesson-body")).toContainText(/Watch the picture.*Who will lead P0/);
 });
 
 test("a design survives a panic, also by way of the start page", async ({ page, complaints }) => {

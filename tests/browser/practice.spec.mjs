@@ -190,7 +190,7 @@ test("a lesson ends with its score, a missed guess comes back at once, and a fil
   await page
     .getByLabel("Load progress")
     .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
-  await expect(page.getByText("a.txt is no file of progress.")).toBeVisible();
+  await expect(page.getByText("a.txt cannot be loaded: it is not a progress file.")).toBeVisible();
   await page.getByLabel("Load progress").setInputFiles(file);
   await link(page, question).click();
   for (const name of ["answer-2", "finish-clip"]) await id(page, name).click();
@@ -220,12 +220,14 @@ test("a missing file, an unknown question and damaged answers do not stop the pr
   complaints,
 }) => {
   complaints.allow(/Failed to load resource/);
+  const damaged = { options: { level: "chief" }, owed: { acks: 2, gone: 1 }, round: { waiting: 7 }, card: null };
+  await page.addInitScript((text) => localStorage.setItem("partitura.practice", text), JSON.stringify(damaged));
   await page.route(/questions\/keys/, (route) => route.abort());
   await visit(page, "./#practice;question=nothing");
+  await expect(id(page, "storage-problem")).toContainText("Set aside: a part of your flashcards.");
+  await id(page, "storage-problem-close").click();
   await expect(page.getByRole("alert")).toContainText("The questions could not be opened");
   await page.unroute(/questions\/keys/);
-  const damaged = { options: { level: "chief" }, owed: { acks: 2, gone: 1 }, round: { waiting: 7 }, card: null };
-  await page.evaluate((text) => localStorage.setItem("partitura.practice", text), JSON.stringify(damaged));
   await button(page, "Try again").click();
   await expect(page.getByRole("alert")).toContainText("There is no question “nothing”");
   await button(page, "Repeat the 1 you missed").click();

@@ -66,9 +66,25 @@ export const test = base.extend({
 /** Runs in the page. Turns on a switch that the browser remembers: `lesson-tools` or `workbench`. */
 export function switchOn(name) {
   try {
-    localStorage.setItem(`partitura.${name}`, "on");
+    const entry = JSON.parse(localStorage.getItem("partitura:preferences")) ?? { version: 1, turn: 1, data: {} };
+    entry.data[`has_${name.replace("-", "_")}`] = true;
+    localStorage.setItem("partitura:preferences", JSON.stringify(entry));
   } catch {
-    // A blank page has no storage.
+    // A blank page has no storage, and a test may have filled or blocked it.
+  }
+}
+
+/** Runs in the page. Fills the storage to its last character, or frees it again. */
+export function setStorageFull(isFull) {
+  localStorage.removeItem("filler");
+  let filler = "";
+  for (let size = 2 ** 22; isFull && size >= 1; size /= 2) {
+    try {
+      localStorage.setItem("filler", filler + "x".repeat(size));
+      filler += "x".repeat(size);
+    } catch {
+      // That was too much, so half as much is next.
+    }
   }
 }
 

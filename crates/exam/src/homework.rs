@@ -3,7 +3,7 @@
 //! The types are stored as JSON in browsers and hand-ins, so the names of their fields must not change. They contain
 //! objects and no arrays, so that the work of two tabs can be merged key by key.
 
-use crate::{Assignment, json_object};
+use crate::Assignment;
 use partitura_engine::base::ShortMap;
 use partitura_lesson::{NamedAnswer, Scenario};
 use partitura_run::guess::GivenAnswer;
@@ -26,10 +26,8 @@ pub struct AssignmentWork {
     /// The assignment that was opened last has the highest number.
     pub(crate) opened: u64,
     /// The student's first answers, by `lesson/question`.
-    #[serde(with = "json_object")]
     guesses: ShortMap<String, FirstAnswer>,
     /// The files of the student's latest designs, by challenge id.
-    #[serde(with = "json_object")]
     pub(crate) designs: ShortMap<String, String>,
 }
 
@@ -75,7 +73,7 @@ impl AssignmentWork {
 
 /// The work on each assignment that was opened, by the assignment's [key](Assignment::key).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Homework(#[serde(with = "json_object")] pub(crate) ShortMap<String, AssignmentWork>);
+pub struct Homework(pub(crate) ShortMap<String, AssignmentWork>);
 
 impl Homework {
     /// Returns the work on `assignment`, or blank work if it was never opened. An empty string means the latest
@@ -135,18 +133,10 @@ impl Homework {
         }
     }
 
-    /// Returns the first answers to a lesson in the latest assignment with it, each after the index of its step. An
-    /// answer from another revision is included if this one still has its question and its choice.
+    /// Returns the first answer to a lesson's question, in the latest assignment with that lesson.
     #[must_use]
-    pub fn first_guesses(&self, lesson: &Scenario) -> Vec<(usize, GivenAnswer)> {
-        let Some(work) = self.latest(Some(&lesson.id)) else {
-            return Vec::new();
-        };
-        let answered = lesson.questions().filter_map(|(step, ask)| {
-            let guess = work.guess(&lesson.id, &ask.name)?;
-            Some((step, GivenAnswer::from_named(&guess.answer, ask)?))
-        });
-        answered.collect()
+    pub fn first_answer(&self, lesson: &str, question: &str) -> Option<&NamedAnswer> {
+        Some(&self.latest(Some(lesson))?.guess(lesson, question)?.answer)
     }
 
     /// Stores `file` as the design for `challenge`, in the latest assignment that includes the challenge.

@@ -10,7 +10,6 @@ mod best_design;
 mod design_marks;
 mod homework;
 mod incident;
-mod json_object;
 mod marking;
 mod mock;
 mod packing;
@@ -34,9 +33,9 @@ pub use incident::{
 pub use marking::{FORGERY, Marking};
 pub use mock::{
     Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, MockSubmission, RUBRIC,
-    ReportLine, TriedFix,
+    ReportLine, ReportLinkError, TriedFix,
 };
-pub use packing::{pack, unpack};
+pub use packing::{pack, unpack, unpack_within};
 pub use sheet::{ColumnKind, Mark, MarkColumn, MarkRow, MarkSheet};
 pub use submission::StudentSubmission;
 

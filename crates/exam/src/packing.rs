@@ -19,17 +19,23 @@ pub fn pack(value: &impl Serialize) -> String {
 /// (`>`) from a mail program are ignored. Any text may follow, because a zlib stream marks its own end.
 #[must_use]
 pub fn unpack<T: DeserializeOwned>(text: &str) -> Option<T> {
-    serde_json::from_str(&json_in(text)?).ok()
+    unpack_within(text, MAX_BYTES)
 }
 
-fn json_in(text: &str) -> Option<String> {
+/// Like [`unpack`], for a value that is too large for a link.
+#[must_use]
+pub fn unpack_within<T: DeserializeOwned>(text: &str, max_bytes: usize) -> Option<T> {
+    serde_json::from_str(&json_in(text, max_bytes)?).ok()
+}
+
+fn json_in(text: &str, max_bytes: usize) -> Option<String> {
     let letters = text.bytes().filter(|byte| !byte.is_ascii_whitespace() && *byte != b'>');
     let mut letters: Vec<u8> = letters
         .take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte))
-        .take(MAX_BYTES)
+        .take(max_bytes)
         .collect();
     // Fill the last group of four with zero bits, so that any length decodes. zlib ignores what follows its end.
     letters.resize(letters.len().next_multiple_of(4), b'A');
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(letters).ok()?;
-    String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, MAX_BYTES).ok()?).ok()
+    String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, max_bytes).ok()?).ok()
 }

@@ -103,7 +103,8 @@ impl StudentSubmission {
 
     /// Parses every submission link in `text`. A broken one gives an error such as `line 3 (Anna): …`, and so do other
     /// links of the app.
-    pub(crate) fn all_in(text: &str) -> Vec<Result<Self, String>> {
+    #[must_use]
+    pub fn all_in(text: &str) -> Vec<Result<Self, String>> {
         let text = unescaped(text);
         let mut found = Vec::new();
         let mut line = 1;
@@ -139,7 +140,10 @@ impl StudentSubmission {
         let json = json.ok_or(DAMAGED)?;
         let (hand_in, unfit_guesses) = match json["format"].as_u64() {
             None => unversioned::hand_in(&json).ok_or(DAMAGED)?,
-            Some(HandIn::FORMAT) => (serde_json::from_value(json).map_err(|_| DAMAGED)?, Vec::new()),
+            Some(HandIn::FORMAT) => (
+                serde_json::from_str(&json.to_string()).map_err(|_| DAMAGED)?,
+                Vec::new(),
+            ),
             Some(_) => return Err("it is from a newer Partitura, so update this one".to_owned()),
         };
 

@@ -98,6 +98,11 @@ fn a_hand_in_from_a_newer_version_is_marked_as_far_as_it_is_known() {
     );
 }
 
+fn first_answer(homework: &Homework, lesson: &Scenario, step: usize) -> Option<GivenAnswer> {
+    let ask = lesson.steps[step].ask.as_ref()?;
+    GivenAnswer::from_named(homework.first_answer(&lesson.id, &ask.name)?, ask)
+}
+
 #[test]
 fn an_assignment_follows_merged_lessons_and_keeps_its_work() {
     let text = "celebrity-ad,,salting,celebrity-ad";
@@ -113,7 +118,7 @@ fn an_assignment_follows_merged_lessons_and_keeps_its_work() {
     let lesson = Scenario::built_in("salting").unwrap();
     let (step, _) = lesson.questions().next().unwrap();
     homework.note_guess(&lesson, step, GivenAnswer::Choice(1));
-    assert_eq!(homework.first_guesses(&lesson), [(step, GivenAnswer::Choice(1))]);
+    assert_eq!(first_answer(&homework, &lesson, step), Some(GivenAnswer::Choice(1)));
 }
 
 #[test]
@@ -129,7 +134,7 @@ fn a_guess_follows_its_names_into_a_rearranged_lesson() {
         panic!("the question has choices");
     };
     choices.reverse();
-    assert_eq!(homework.first_guesses(&rearranged), [(2, GivenAnswer::Choice(2))]);
+    assert_eq!(first_answer(&homework, &rearranged, 2), Some(GivenAnswer::Choice(2)));
 }
 
 #[test]

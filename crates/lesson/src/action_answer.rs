@@ -87,7 +87,8 @@ impl ActionQuestion<'_> {
 
 impl Choice {
     /// Returns the world at `until_us` if this answer is played. `start` is the world at the start of the clip.
-    pub(crate) fn play(&self, start: &World, until_us: Micros) -> World {
+    #[must_use]
+    pub fn play(&self, start: &World, until_us: Micros) -> World {
         let mut world = start.clone();
         for (at_us, command) in &self.actions {
             world.run_until(*at_us);

@@ -46,8 +46,8 @@ pub use clip::MIN_VIEWING_US;
 pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlOutcome, ControlValue};
 pub use detail::{Detail, Details};
 pub use draft::{
-    ControlExample, Draft, DraftHighlight, DraftMistake, DraftStorage, DraftStore, FieldPath, ObservedMetric,
-    ScriptEntry, StepRecording, StoredDraft,
+    ControlExample, Draft, DraftHighlight, DraftMistake, Drafts, FieldPath, ObservedMetric, ScriptEntry, StepRecording,
+    StoredDraft,
 };
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};
 pub use glossary::Glossary;

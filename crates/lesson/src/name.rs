@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// The maximum length of an `id` in a file.
 pub(crate) const LONGEST_ID: usize = 40;
 /// The number of words of its text that a step, a question or a choice is named after.
-const WORDS_IN_NAME: usize = 5;
+pub(crate) const WORDS_IN_NAME: usize = 5;
 
 /// An answer to a question of a lesson, in the form that is stored. It stays valid when the choices are reordered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -58,6 +58,10 @@ pub struct Guess {
     pub solution: Option<Solution>,
     /// How each action that the reader has tried has ended, by the index of its choice.
     pub(crate) results: ShortMap<usize, AttemptResult>,
+    /// The choices that were tried in an earlier visit. Their results are computed at the start of the clip.
+    pub(crate) tried_earlier: Vec<usize>,
+    /// Whether the answer was given in an earlier visit.
+    pub(crate) is_restored: bool,
     /// The result of doing nothing, if the question shows it.
     pub baseline: Option<String>,
 }
@@ -85,8 +89,29 @@ impl Guess {
             before: None,
             solution: None,
             results: ShortMap::new(),
+            tried_earlier: Vec::new(),
+            is_restored: false,
             baseline: None,
         }
+    }
+
+    /// An answer of an earlier visit, with the choices whose actions were `tried` then.
+    pub fn restored(step: usize, given: GivenAnswer, tried: Vec<usize>) -> Self {
+        Self {
+            tried_earlier: tried,
+            is_restored: true,
+            ..Self::new(step, given)
+        }
+    }
+
+    /// Whether the user has responded to the question. Otherwise a link has skipped it.
+    pub fn is_given_by_user(&self) -> bool {
+        self.is_watched || self.is_restored || self.given != GivenAnswer::Pass
+    }
+
+    /// Whether the actions of that choice have played to their end, in this visit or an earlier one.
+    pub fn has_tried(&self, choice: usize) -> bool {
+        self.results.contains_key(&choice) || self.tried_earlier.contains(&choice)
     }
 
     /// Returns how an action has ended, or `None` if the reader has not tried that choice.

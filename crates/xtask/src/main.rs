@@ -67,8 +67,9 @@ cargo xtask test suites [--all] [NAME…]
 cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
                      play scenarios on real Kafka and in the engine, and compare them; --record saves the results for
                      the tests, and --reuse re-evaluates the last real run
-cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps]]
-                     click and type at random on the built page, or open every step of every lesson
+cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps] [work]]
+                     click and type at random on the built page, or open every step of every lesson; `work` only
+                     saves work, and checks that it stays
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` compares with another build
 cargo xtask bench program [PROGRAM]
                      only the instruction count and CPU time of `partitura`, compared with another binary

@@ -3,6 +3,7 @@
 mod comparing;
 mod lesson;
 mod opening;
+mod place;
 mod stage;
 mod views;
 
@@ -33,6 +34,8 @@ pub struct PageState {
     pub is_touched: bool,
     /// Whether the last intent is of a kind that comes many times a second.
     pub is_dragged: bool,
+    /// The reader's place in the lesson when it was last saved.
+    saved_place: place::LessonPlace,
     /// The next toast.
     message: Option<String>,
 }

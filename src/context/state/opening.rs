@@ -1,22 +1,23 @@
 //! Puts another run on the screen: that of a link, of a file, or of the start page.
 
 use super::{ChangeCounts, PageState};
-use crate::browser::{is_narrower, is_switched_on, prefers_reduced_motion, store_switch};
+use crate::browser::{is_narrower, is_reloaded, prefers_reduced_motion};
 use crate::context::address::{self, OpenedLink};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, Pane, PanelTab, Problems, SitePage};
+use crate::store;
 use partitura_exam::ClassPage;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use partitura_run::Side;
+use partitura_run::guess::Guess;
 use partitura_run::link::{LinkedPage, Origin};
 use partitura_run::playback::Playback;
+use partitura_store::Preferences;
 use std::rc::Rc;
 
 /// Below this window width, the text and the panel do not both fit beside the picture.
 const TWO_PANELS_PX: f64 = 1100.0;
-/// The storage key for presentation mode. Its value is `on` while the user presents.
-const PRESENTING: &str = "partitura.present";
 
 impl PageState {
     /// Builds the page state from the URL. Also returns the problems with its link, if any.
@@ -29,6 +30,7 @@ impl PageState {
             address::open(is_first)
         };
         let is_embedded = address::is_embedded();
+        let preferences: Preferences = store::read();
         let mut page = Self {
             // Without a run from the link, the page gets the run of the start page.
             playback: opened.playback.unwrap_or_else(address::live),
@@ -37,8 +39,8 @@ impl PageState {
                 is_at_start,
                 site_page: address::site_page(),
                 is_embedded,
-                is_presenting: is_embedded || is_switched_on(PRESENTING),
-                has_lesson_tools: is_switched_on(super::stage::LESSON_TOOLS),
+                is_presenting: is_embedded || preferences.is_presenting,
+                has_lesson_tools: preferences.has_lesson_tools,
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
                 ..PageLayout::default()
             },
@@ -46,10 +48,15 @@ impl PageState {
             counts: ChangeCounts::default(),
             is_touched: false,
             is_dragged: false,
+            saved_place: Default::default(),
             message: None,
         };
         page.arrange_for_run();
+        let is_summary = opened.link_state.is_summary;
         page.go_to(opened.link_state);
+        page.restore_place(is_summary);
+        // The reader goes on with an answered step, so the address must follow its clip.
+        page.is_touched = is_reloaded() && page.playback.guess().is_some_and(Guess::is_given_by_user);
         (page, opened.problems)
     }
 
@@ -57,12 +64,17 @@ impl PageState {
     /// to the address bar.
     pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, mut link_state: LinkedPage) {
         self.layout.is_at_start = false;
-        self.is_touched = playback.is_none();
+        let is_new = playback.is_some();
+        let is_summary = link_state.is_summary;
+        self.is_touched = !is_new;
         match playback {
             Some(playback) => self.replace(playback, link_state.origin.clone()),
             None => link_state.view_id = link_state.view_id.or(Some(self.layout.view)),
         }
         self.go_to(link_state);
+        if is_new {
+            self.restore_place(is_summary);
+        }
     }
 
     /// Shows the run of a file or of a draft. This closes the editor.
@@ -77,6 +89,14 @@ impl PageState {
             path,
             ..LinkedPage::default()
         });
+        self.take_place_as_saved();
+    }
+
+    /// Shows the run of a file that the user has chosen, with their guesses if it is a lesson.
+    pub(in crate::context) fn open_file(&mut self, playback: Playback, origin: Rc<Origin>) {
+        self.open_own(playback, origin);
+        let is_summary = false;
+        self.restore_place(is_summary);
     }
 
     /// Shows the run of a server, in the view that is open.
@@ -121,7 +141,11 @@ impl PageState {
             return;
         }
         self.layout.is_presenting = is_presenting;
-        store_switch(PRESENTING, is_presenting);
+        store::change(|preferences: &mut Preferences| preferences.is_presenting = is_presenting);
+        if is_presenting {
+            self.playback.forget_restored_guesses();
+            self.take_place_as_saved();
+        }
     }
 
     /// Puts another run on the screen, and clears what referred to the old one.
@@ -194,7 +218,7 @@ impl PageState {
         let is_class = is_slide || layout.path == Some(PathId::Class);
         let was_class = std::mem::replace(&mut layout.is_class, is_class);
         if was_class || is_class {
-            layout.is_presenting = is_class || layout.is_embedded || is_switched_on(PRESENTING);
+            layout.is_presenting = is_class || layout.is_embedded || store::read::<Preferences>().is_presenting;
         }
     }
 }

@@ -2,13 +2,9 @@
 //! the settings and the timeline.
 
 use super::PageState;
-use crate::browser::{is_switched_on, store_switch};
+use crate::store;
 use partitura_run::playback::Mode;
-
-/// The storage key of the switch that says whether the user prefers the workbench.
-const WORKBENCH: &str = "partitura.workbench";
-/// The storage key of the switch that says whether a lesson shows its views and its timeline.
-pub(super) const LESSON_TOOLS: &str = "partitura.lesson-tools";
+use partitura_store::Preferences;
 
 impl PageState {
     /// Whether the run can be shown on the stage.
@@ -28,27 +24,27 @@ impl PageState {
 
     /// Leaves the lesson for the stage, or for the workbench if the user has chosen that.
     pub fn try_it_yourself(&mut self) {
-        self.set_stage(!is_switched_on(WORKBENCH));
+        self.set_stage(!store::read::<Preferences>().has_workbench);
     }
 
     /// Opens a link to the free mode on the stage, unless it names a view that the stage would not show.
     pub(super) fn choose_stage(&mut self) {
         if self.is_free_mode() && self.layout.view == self.playback.stage_view() {
-            self.set_stage(!is_switched_on(WORKBENCH));
+            self.set_stage(!store::read::<Preferences>().has_workbench);
         }
     }
 
     /// Switches between the stage and the workbench. The browser remembers the choice.
     pub fn toggle_workbench(&mut self) {
         let opens = self.playback.mode().is_stage();
-        store_switch(WORKBENCH, opens);
+        store::change(|preferences: &mut Preferences| preferences.has_workbench = opens);
         self.set_stage(!opens);
     }
 
     /// Shows or hides a lesson's views, its timeline and its rarer buttons. The browser remembers the choice.
     pub fn toggle_lesson_tools(&mut self) {
         self.layout.has_lesson_tools ^= true;
-        store_switch(LESSON_TOOLS, self.layout.has_lesson_tools);
+        store::change(|preferences: &mut Preferences| preferences.has_lesson_tools = self.layout.has_lesson_tools);
     }
 
     fn set_stage(&mut self, is_stage: bool) {

@@ -2,8 +2,6 @@
 
 mod character_keys;
 
-pub use character_keys::CharacterKeys;
-
 use crate::components::dialog::Dialog;
 use crate::components::svg::px;
 use crate::context::{Pace, RunContext, use_run};

@@ -6,7 +6,8 @@ use super::state::EditorState;
 use crate::components::button::button;
 use crate::components::form::{SelectField, note};
 use crate::context::{Pace, files, use_run};
-use partitura_lesson::StoredDraft;
+use crate::store::{self, use_is_saved};
+use partitura_lesson::{Drafts, StoredDraft};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -30,6 +31,7 @@ pub(super) fn DraftsForm() -> Html {
     let editor = EditorHandle::new(&use_run(Pace::Still));
     let state = use_store_value::<EditorState>();
     let field = use_node_ref();
+    let is_saved = use_is_saved::<Drafts>();
     // The list is memoized, because reading all drafts on every keystroke is too slow. It is read again when another
     // draft opens, or when the entry of the open draft changes while this section is unfolded.
     let key = state.open.as_ref().map(|open| open.key().to_owned());
@@ -39,16 +41,14 @@ pub(super) fn DraftsForm() -> Html {
         None
     };
     let options = use_memo((key.clone(), visible_entry), |_| {
-        state.drafts.all().iter().map(option).collect::<Vec<_>>()
+        store::read::<Drafts>().all().iter().map(option).collect::<Vec<_>>()
     });
     let Some(open) = &state.open else {
         return Html::default();
     };
 
     let on_choose = editor.callback(|editor, key: String| {
-        let chosen = editor
-            .state()
-            .drafts
+        let chosen = store::read::<Drafts>()
             .all()
             .into_iter()
             .find(|stored| stored.key() == key);
@@ -73,7 +73,7 @@ pub(super) fn DraftsForm() -> Html {
     });
     let content = html! {
         <>
-            { note("This browser keeps each draft while you type.") }
+            if is_saved { { note("This browser keeps each draft while you type.") } }
             <SelectField label="Open draft" options={(*options).clone()} value={key.unwrap_or_default()} {on_choose} />
             <div class="stack-row">
                 { button("quiet", "").on(editor.on(EditorHandle::start_new)).text("New lesson") }

@@ -24,6 +24,8 @@ impl EditorHandle {
 
     /// Changes the state. `change` must not use this handle.
     pub(super) fn update(&self, change: impl FnOnce(&mut EditorState)) {
+        // The box keeps each caller from adding a copy of `reduce_mut` to the page's download.
+        let change: Box<dyn FnOnce(&mut EditorState) + '_> = Box::new(change);
         self.context.dispatch().reduce_mut(change);
     }
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 const REFUSED: &str = "The browser cannot keep this draft. Save it as a file before you leave.";
 
 /// Renders the editor's current message, below a warning if the browser has refused to store the draft.
-pub(super) fn view(editor: &EditorHandle, state: &EditorState) -> Html {
+pub(super) fn view(editor: &EditorHandle, state: &EditorState, is_saved: bool) -> Html {
     let message = match &state.message {
         Message::None if state.recorded.is_some() => {
             note("Recording. Click a broker or a consumer, or change a setting. You can pause.")
@@ -40,7 +40,7 @@ pub(super) fn view(editor: &EditorHandle, state: &EditorState) -> Html {
     };
     html! {
         <>
-            if state.is_refused { { warning(REFUSED) } }
+            if !is_saved { { warning(REFUSED) } }
             { message }
         </>
     }

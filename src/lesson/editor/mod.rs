@@ -17,47 +17,39 @@ mod question;
 mod recording;
 mod starters;
 mod state;
-mod storage;
 
 pub use checks::hand_out;
 pub use opening::{open, open_copy};
 
+use crate::browser::is_reloaded;
 use crate::components::button::button;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, use_after_intent, use_run};
+use crate::store::{self, use_is_saved};
 use drafts::DraftsForm;
 use fields::Fields;
-use gloo::events::{EventListener, EventListenerOptions};
 use handle::EditorHandle;
+use partitura_lesson::Drafts;
+use partitura_store::TabState;
 use state::EditorState;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-/// Runs the editor's effects that are needed even while it is hidden: records changes of the run, reopens the editor
-/// after a reload, and warns before an unsaved draft is lost.
+/// Does the editor's work that is needed even while it is hidden: records changes of the run, and reopens the editor
+/// after a reload.
 #[hook]
 pub fn use_editor() {
     let context = use_run(Pace::Still);
+    // Any intent of the user may have changed the run.
+    use_after_intent(|context| EditorHandle::new(&context).follow_run());
     use_effect_with(context.clone(), |context| {
-        if storage::was_editing_before_reload() {
+        if is_reloaded() && store::read::<TabState>().is_editing {
             open(context);
         }
-        let editor = EditorHandle::new(context);
-        let options = EventListenerOptions::enable_prevent_default();
-        let warn = EventListener::new_with_options(&gloo::utils::window(), "beforeunload", options, move |event| {
-            // If the browser's storage has refused a draft, closing the page would lose it.
-            if editor.state().drafts.has_refused() {
-                event.prevent_default();
-            }
-        });
-        move || drop(warn)
     });
-    let editor = EditorHandle::new(&context);
-    let page = context.read();
-    use_effect_with(page.playback.mode().is_editor(), |is_editing| {
-        storage::remember_editing(*is_editing);
+    let is_editing = context.read().playback.mode().is_editor();
+    use_effect_with(is_editing, |is_editing| {
+        store::change(|tab: &mut TabState| tab.is_editing = *is_editing);
     });
-    // The counter rises with every intent of the user, and any of them may have changed the run.
-    use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }
 
 /// The lesson editor: the forms of the open draft and its actions, or only a way back during a preview.
@@ -68,6 +60,7 @@ pub fn Editor() -> Html {
     picture::use_step_picture(&state);
     metric::use_step_changes(&editor, &state);
     let root = use_node_ref();
+    let is_saved = use_is_saved::<Drafts>();
     use_effect({
         let editor = editor.clone();
         let root = root.clone();
@@ -103,7 +96,7 @@ pub fn Editor() -> Html {
                     <DraftsForm />
                 </div>
                 <div class="editor-foot stack">
-                    <div class="editor-messages" role="status">{ messages::view(&editor, &state) }</div>
+                    <div class="editor-messages" role="status">{ messages::view(&editor, &state, is_saved) }</div>
                     { record }
                     <div class="stack-row">
                         { action("quiet", "Preview", EditorHandle::preview) }

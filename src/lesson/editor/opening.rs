@@ -3,17 +3,19 @@
 use super::handle::EditorHandle;
 use super::state::Message;
 use crate::context::{Problems, RunContext, address, files};
+use crate::store;
 use partitura_engine::setup::Setting;
-use partitura_lesson::{Draft, EMPTY, FieldPath, StoredDraft};
+use partitura_lesson::{Draft, Drafts, EMPTY, FieldPath, StoredDraft};
 use partitura_run::free_mode::FREE_RATE;
 use wasm_bindgen::JsCast;
+use web_sys::js_sys::Math;
 use web_sys::{File, HtmlElement};
 use yew::platform::spawn_local;
 
 /// Continues the newest draft, or starts a lesson.
 pub fn open(context: &RunContext) {
     let editor = EditorHandle::new(context);
-    match editor.state().drafts.all().into_iter().next() {
+    match store::read::<Drafts>().all().into_iter().next() {
         Some(newest) => editor.open_stored(newest),
         None => editor.start_new(),
     }
@@ -66,6 +68,7 @@ impl EditorHandle {
         let upgrade_notice = stored.draft.take_upgrade_notice();
         self.update(|state| {
             state.open = Some(stored);
+            state.followed = None;
             state.recorded = None;
             // Discards the result of a running check, which is about the previous draft. Only the latest one counts.
             state.checks += 1;
@@ -85,11 +88,7 @@ impl EditorHandle {
     }
 
     fn open_new(&self, draft: Draft) {
-        let mut stored = None;
-        self.update(|state| stored = Some(state.drafts.create(draft)));
-        if let Some(stored) = stored {
-            self.open_stored(stored);
-        }
+        self.open_stored(StoredDraft::new(draft, format!("{:x}", Math::random().to_bits())));
     }
 
     /// Starts a lesson with the cluster and the traffic of the free mode.
@@ -148,7 +147,9 @@ impl EditorHandle {
             stored.draft.title()
         );
         if gloo::dialogs::confirm(&question) {
-            self.update(|state| state.drafts.remove(&stored));
+            store::change(|drafts: &mut Drafts| drafts.remove(&stored));
+            // A later change of the run must not bring the draft back.
+            self.update(|state| state.followed = None);
             open(&self.context);
         }
     }

@@ -34,6 +34,8 @@ impl EditorHandle {
         if playback.step().is_none() {
             playback.execute(Intent::Speed(Speed::Permille(1_000)));
         }
+        // The other run is no change of the draft's.
+        self.update(|state| state.followed = None);
         self.context.change(|page| {
             page.open_own(playback, origin);
             page.set_editing(true);

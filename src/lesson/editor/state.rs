@@ -1,19 +1,16 @@
 //! The state of the editor. It outlives the component, which is not mounted in every view.
 
 use super::metric::StepChanges;
-use super::storage::BrowserStorage;
-use partitura_lesson::{Draft, DraftMistake, DraftStore, FieldPath, StoredDraft};
+use crate::store;
+use partitura_lesson::{Draft, DraftMistake, Drafts, FieldPath, StoredDraft};
 use partitura_run::Plan;
 use std::collections::BTreeSet;
 use yewdux::{Context, Store};
 
 #[derive(Default, Clone)]
 pub(super) struct EditorState {
-    pub drafts: DraftStore<BrowserStorage>,
     /// The draft that is being edited.
     pub open: Option<StoredDraft>,
-    /// Whether the browser has refused to store the open draft.
-    pub is_refused: bool,
     /// The index of the step that is being recorded.
     pub recorded: Option<usize>,
     /// The index of the step whose form was used last.
@@ -78,10 +75,14 @@ impl Store for EditorState {
 impl EditorState {
     /// Changes the open draft, stores it, and updates the message. Returns `None` if no draft is open.
     pub(super) fn edit<R>(&mut self, change: impl FnOnce(&mut Draft) -> R) -> Option<R> {
-        let open = self.open.as_mut()?;
-        let result = change(&mut open.draft);
-        // The browser may refuse to store the draft.
-        self.is_refused = !self.drafts.keep(open);
+        let result = change(&mut self.open.as_mut()?.draft);
+        self.after_edit();
+        Some(result)
+    }
+
+    fn after_edit(&mut self) {
+        let Some(open) = &mut self.open else { return };
+        store::change(|drafts: &mut Drafts| drafts.keep(open));
 
         // A list of mistakes gets shorter while the author works through it. Any other message ends with the edit.
         let lists_mistakes = matches!(self.message, Message::Mistakes { .. });
@@ -99,7 +100,6 @@ impl EditorState {
                 offers_saving: false,
             }
         };
-        Some(result)
     }
 
     /// Returns the index of the step that the picture shows: the step being recorded or edited, or else the last one.

@@ -3,16 +3,15 @@
 use super::changing;
 use crate::challenge::board_address;
 use crate::components::button::button;
-use crate::context::RunContext;
 use crate::site::heading;
 use partitura_exam::{MockInterview, MockStage, title_of};
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 
 /// Renders the design stage of the mock interview: a link to the board, and a way on once there is a design.
-pub(super) fn view(context: &RunContext, interview: &MockInterview) -> Html {
+pub(super) fn view(interview: &MockInterview) -> Html {
     let href = board_address(&interview.challenge, &interview.design, PathId::Mock);
-    let done = button("strong", "").on(changing(context, |interview, _| {
+    let done = button("strong", "").on(changing(|interview, _| {
         interview.stage = MockStage::FollowUp(0);
     }));
     html! {

@@ -3,7 +3,6 @@
 use super::changing;
 use crate::components::button::button;
 use crate::components::form::NumberField;
-use crate::context::{Pace, use_run};
 use crate::site::heading;
 use partitura_exam::{Estimate, MockStage};
 use yew::prelude::*;
@@ -19,10 +18,9 @@ pub(super) struct EstimateCardProps {
 /// and how to calculate it.
 #[partitura_component::component]
 pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
-    let context = use_run(Pace::Still);
     let typed = use_state(String::new);
     // Stores the first answer in the interview. An empty one means "I do not know".
-    let give = changing(&context, |interview, answer: String| {
+    let give = changing(|interview, answer: String| {
         _ = interview.estimate.get_or_insert(answer);
     });
     let value = (*typed).clone();
@@ -50,7 +48,7 @@ pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardP
                 (false, false) => ("wrong", format!("{given} {} is out of range.", estimate.unit)),
                 (false, true) => ("wrong", "This is the arithmetic.".to_owned()),
             };
-            let next = button("strong", "").on(changing(&context, |interview, _| interview.stage = MockStage::Design));
+            let next = button("strong", "").on(changing(|interview, _| interview.stage = MockStage::Design));
             html! {
                 <>
                     <section class={classes!("verdict", class)} role="status" data-testid="verdict">

@@ -63,7 +63,7 @@ pub(super) fn AfterDesign(
                 { problem(why) }
                 <p class="practice-buttons">
                     { button("strong", "").on(retry.reform(drop)).text("Try again") }
-                    { is_own.then(|| report::new_interview(&context)) }
+                    { is_own.then(report::new_interview) }
                 </p>
             </>
         },
@@ -71,7 +71,7 @@ pub(super) fn AfterDesign(
             follow_up(&context, interview, &runs.follow_ups, index)
         }
         (Loaded::Ready(runs), _) => MockReport::new(interview, &runs, &progress.bank)
-            .map(|report| report::view(&context, interview, &runs, &report, *is_own))
+            .map(|report| report::view(interview, &runs, &report, *is_own))
             .unwrap_or_default(),
     }
 }
@@ -96,7 +96,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
         })
     });
     let choice = |(choice, label): (usize, &String)| {
-        let commit = changing(context, move |interview, event: MouseEvent| {
+        let commit = changing(move |interview, event: MouseEvent| {
             // The second half of a double click on Next must not count as an answer.
             if event.detail() <= 1 {
                 // There is one entry for each answered question, so this appends the choice. Unlike `push`, it adds
@@ -113,7 +113,7 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
     } else {
         MockStage::Questions
     };
-    let on_next = changing(context, move |interview, _| interview.stage = next);
+    let on_next = changing(move |interview, _| interview.stage = next);
     let given = interview.choices.get(index).and_then(|given| choices.get(*given));
     let wrong = given.filter(|given| **given != choices[*right]);
     html! {

@@ -14,26 +14,21 @@ pub use clock::MockClock;
 use super::on_call::OnCall;
 use super::progress::{ProgressHandle, random};
 use crate::components::button::button;
-use crate::context::{Keep, Kept, Pace, RunContext, use_run};
 use crate::site::{heading, problem};
+use crate::store::{self, use_stored};
 use estimate::EstimateCard;
 use follow_ups::AfterDesign;
-use partitura_exam::{Estimate, LagCause, MockInterview, MockStage, unpack};
+use partitura_exam::{Estimate, LagCause, MockInterview, MockStage, ReportLinkError};
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::Level;
 use questions::ClosingQuestion;
 use yew::prelude::*;
-use yewdux::use_store_value;
-
-impl Keep for Option<MockInterview> {
-    const KEY: &'static str = "partitura.mock";
-}
 
 /// Returns a callback that applies `change` to the mock interview stored in this browser.
-fn changing<E>(context: &RunContext, change: impl Fn(&mut MockInterview, E) + 'static) -> Callback<E> {
-    context.callback(move |context, event| {
-        context.keep(|kept: &mut Option<MockInterview>| {
-            if let Some(interview) = kept {
+fn changing<E>(change: impl Fn(&mut MockInterview, E) + 'static) -> Callback<E> {
+    Callback::from(move |event| {
+        store::change(|stored: &mut Option<MockInterview>| {
+            if let Some(interview) = stored {
                 change(interview, event);
             }
         });
@@ -51,23 +46,23 @@ pub struct MockPageProps {
 /// link, renders that one's report instead.
 #[partitura_component::component]
 pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
-    let context = use_run(Pace::Still);
-    let kept = use_store_value::<Kept<Option<MockInterview>>>();
-    let interview = match shared.as_deref().map(unpack) {
-        Some(None) => {
-            return html! { <main>{ problem("This link to a report is cut off, or a character is wrong.") }</main> };
+    let stored = use_stored::<Option<MockInterview>>();
+    let interview = match shared.as_deref().map(MockInterview::from_report_link) {
+        Some(Ok(interview)) => Some(interview),
+        Some(Err(error)) => {
+            let text = match error {
+                ReportLinkError::Damaged => "This link to a report is cut off, or a character is wrong.",
+                ReportLinkError::Newer => "This report is from a newer version of Partitura. Reload the page.",
+            };
+            return html! { <main>{ problem(text) }</main> };
         }
-        Some(Some(interview)) => Some(MockInterview {
-            stage: MockStage::Report,
-            ..interview
-        }),
-        None => kept.0.clone(),
+        None => (*stored).clone(),
     };
     let Some(interview) = interview else {
-        return start(&context, progress);
+        return start(progress);
     };
     let Some(challenge) = Scenario::built_in(&interview.challenge).and_then(|scenario| scenario.challenge) else {
-        let new = shared.is_none().then(|| report::new_interview(&context));
+        let new = shared.is_none().then(report::new_interview);
         return html! { <main>{ problem("This interview has a challenge that this version does not know.") }{ new }</main> };
     };
     let is_over = interview.is_over();
@@ -89,15 +84,15 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
             <AfterDesign key={shared.clone().unwrap_or_default()} {interview} {progress} is_own={shared.is_none()} />
         },
         _ if interview.is_paused => {
-            let end = button("quiet", "").on(changing(&context, |interview, _| interview.stage = MockStage::Report));
+            let end = button("quiet", "").on(changing(|interview, _| interview.stage = MockStage::Report));
             html! { <>{ heading("The interview is paused") }{ end.text("End it, and see the report") }</> }
         }
-        MockStage::Requirements => requirements::view(&context, &interview, &challenge),
+        MockStage::Requirements => requirements::view(&interview, &challenge),
         MockStage::Estimate => html! {
             if let Some(estimate) = Estimate::of(&interview) { <EstimateCard {estimate} given={interview.estimate} /> }
         },
-        MockStage::Design => design::view(&context, &interview),
-        MockStage::Incident => incident(&context, &interview),
+        MockStage::Design => design::view(&interview),
+        MockStage::Incident => incident(&interview),
         MockStage::Questions => {
             html! { <ClosingQuestion key={interview.points.len()} interview={interview.clone()} {progress} /> }
         }
@@ -111,23 +106,24 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
     }
 }
 
-fn incident(context: &RunContext, interview: &MockInterview) -> Html {
+fn incident(interview: &MockInterview) -> Html {
     let named = interview.named_cause.as_deref().and_then(LagCause::from_id);
-    let on_name = changing(context, |interview, [named, _]: [LagCause; 2]| {
+    let on_name = changing(|interview, [named, _]: [LagCause; 2]| {
         interview.named_cause = Some(named.row().id.to_owned());
     });
-    let on_outcome = changing(context, |interview, outcome| interview.note_fix(&outcome));
-    let next = button("strong", "").on(changing(context, |interview, _| interview.stage = MockStage::Questions));
+    let on_outcome = changing(|interview, outcome| interview.note_fix(&outcome));
+    let next = button("strong", "").on(changing(|interview, _| interview.stage = MockStage::Questions));
     let seed = interview.incident.unwrap_or_default();
-    html! { <OnCall {seed} {named} {on_name} {on_outcome} next={next.text("Next")} /> }
+    let is_revealed = interview.first_fix.is_some();
+    html! { <OnCall {seed} {named} {is_revealed} {on_name} {on_outcome} next={next.text("Next")} /> }
 }
 
 /// Renders the introduction to the mock interview, with a button for each level that starts one.
-fn start(context: &RunContext, progress: &ProgressHandle) -> Html {
+fn start(progress: &ProgressHandle) -> Html {
     let role = |level: Level| {
         let bank = progress.bank.clone();
-        let begin = context.callback(move |context, _| {
-            context.keep(|kept| *kept = Some(MockInterview::new(level, &bank, &mut random())));
+        let begin = Callback::from(move |_| {
+            store::change(|stored| *stored = Some(MockInterview::new(level, &bank, &mut random())));
         });
         button("strong", "").on(begin).text(level.title())
     };

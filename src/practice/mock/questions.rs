@@ -1,7 +1,6 @@
 //! A closing question. The candidate answers it aloud, and ticks the points that they have made.
 
 use super::changing;
-use crate::context::{Pace, use_run};
 use crate::practice::parts::prose;
 use crate::practice::points::{self, Points};
 use crate::practice::progress::{ProgressHandle, ProgressMsg};
@@ -21,9 +20,6 @@ pub(super) struct ClosingQuestionProps {
 /// ticks the points that they have made. The result also counts for the flashcards.
 #[partitura_component::component]
 pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &ClosingQuestionProps) -> Html {
-    let context = use_run(Pace::Still);
-    // The points that the candidate has ticked. `None` until the answer is revealed.
-    let made = use_state(|| None::<MadePoints>);
     // Each answered question has an entry in `points`, so their number is the index of the open one.
     let Some(question) = interview
         .questions
@@ -31,18 +27,17 @@ pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &Clo
         .and_then(|id| progress.bank.find(id))
     else {
         // The bank no longer has this question.
-        let skip = changing(&context, |interview, _| interview.note_points(MadePoints::default()));
+        let skip = changing(|interview, _| interview.note_points(MadePoints::default()));
         return html! { <ShortcutButton shortcut="Enter" class="strong" text="Next" onclick={skip} /> };
     };
-    let setter = made.setter();
-    let made = *made;
-    let on_change = Callback::from(move |made| setter.set(Some(made)));
+    let made = interview.open_points;
+    let on_change = changing(|interview, made| interview.open_points = Some(made));
     let (text, onclick) = match made {
         None => ("Reveal the answer", on_change.reform(|_| MadePoints::default())),
         Some(made) => {
             let progress = progress.dispatcher();
             let id = question.id.clone();
-            let note = changing(&context, move |interview, ()| interview.note_points(made));
+            let note = changing(move |interview, ()| interview.note_points(made));
             (
                 "Next",
                 Callback::from(move |event: MouseEvent| {

@@ -4,10 +4,11 @@ use super::diagram::Diagram;
 use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::icon::{Icon, icon_svg};
-use crate::context::{RunContext, article};
+use crate::context::article;
 use crate::practice::parts::prose;
 use crate::site::{heading, print_button};
-use partitura_exam::{MockInterview, MockReport, MockRuns, RUBRIC, ReportLine, pack, title_of};
+use crate::store;
+use partitura_exam::{MockInterview, MockReport, MockRuns, RUBRIC, ReportLine, title_of};
 use partitura_format::counted;
 use partitura_handbook::lesson_address;
 use partitura_lesson::practice::PracticePage;
@@ -17,13 +18,7 @@ use yew::prelude::*;
 const FIRST_SHORTFALLS: usize = 3;
 
 /// Renders the report. `is_own` is false for an interview that was opened from a shared link.
-pub(super) fn view(
-    context: &RunContext,
-    interview: &MockInterview,
-    runs: &MockRuns,
-    report: &MockReport,
-    is_own: bool,
-) -> Html {
+pub(super) fn view(interview: &MockInterview, runs: &MockRuns, report: &MockReport, is_own: bool) -> Html {
     // An interview that an earlier version has stored has no seed, and is not graded with a level.
     let has_level = interview.seed.is_some();
     let title = match report.level {
@@ -38,7 +33,7 @@ pub(super) fn view(
         counted(interview.used_ms.div_ceil(60_000), "minute"),
     );
     // The link contains the whole interview, compressed.
-    let link = article::address_of(&PracticePage::Mock(Some(pack(interview))).to_string());
+    let link = article::address_of(&PracticePage::Mock(Some(interview.to_report_link())).to_string());
     // The level above the one reached, and what the candidate has missed for it.
     let next_level = if has_level { report.next_level.as_ref() } else { None };
     let lessons = html! {
@@ -82,7 +77,7 @@ pub(super) fn view(
                 { rubric() }
                 <h2>{ "Share this report" }</h2>
                 { code_block(&link) }
-                <p class="practice-buttons">{ print_button() }{ is_own.then(|| new_interview(context)) }</p>
+                <p class="practice-buttons">{ print_button() }{ is_own.then(new_interview) }</p>
             </div>
         </>
     }
@@ -109,8 +104,12 @@ pub(super) fn rubric() -> Html {
     }
 }
 
-pub(super) fn new_interview(context: &RunContext) -> Html {
-    let forget = context.callback(|context, _| context.keep(|kept| *kept = None::<MockInterview>));
+pub(super) fn new_interview() -> Html {
+    let forget = Callback::from(|_| {
+        if gloo::dialogs::confirm("Delete this interview, and start a new one? A link to its report keeps working.") {
+            store::change(|stored| *stored = None::<MockInterview>);
+        }
+    });
     button("quiet", "").on(forget).text("New interview")
 }
 

@@ -2,7 +2,6 @@
 
 use super::changing;
 use crate::components::button::button;
-use crate::context::RunContext;
 use crate::site::heading;
 use partitura_exam::{Clarification, MockInterview, MockStage, title_of};
 use partitura_format::counted;
@@ -11,14 +10,14 @@ use yew::prelude::*;
 
 /// Renders the first stage of the mock interview, in which the candidate may ask a limited number of questions about
 /// the requirements.
-pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &Challenge) -> Html {
+pub(super) fn view(interview: &MockInterview, challenge: &Challenge) -> Html {
     let left = Clarification::MAX_ASKED.saturating_sub(interview.clarifications.len());
     let row = |question: Clarification| {
         let is_asked = interview.clarifications.contains(&question);
         let ask = button("answer", "")
             .pressed(is_asked)
             .disabled(!is_asked && left == 0)
-            .on(changing(context, move |interview, _| interview.ask(question)));
+            .on(changing(move |interview, _| interview.ask(question)));
         html! {
             <li>
                 { ask.text(question.question(challenge)) }
@@ -28,7 +27,7 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
             </li>
         }
     };
-    let next = button("strong", "").on(changing(context, |interview, _| interview.stage = MockStage::Estimate));
+    let next = button("strong", "").on(changing(|interview, _| interview.stage = MockStage::Estimate));
     html! {
         <>
             { heading(title_of(&interview.challenge)) }

@@ -35,6 +35,9 @@ pub struct OnCallProps {
     pub named: Option<LagCause>,
     /// Gets the cause that the learner names, and the true one.
     pub on_name: Callback<[LagCause; 2]>,
+    /// Whether a fix has played to its end before this component was mounted.
+    #[prop_or_default]
+    pub is_revealed: bool,
     /// Gets the outcome of each fix that has played to its end.
     #[prop_or_default]
     pub on_outcome: Callback<FixOutcome>,
@@ -79,7 +82,7 @@ fn Exercise(ExerciseProps { run, exercise }: &ExerciseProps) -> Html {
     // The run with the last chosen fix, as far as it has played. `None` until a fix is chosen.
     let attempt = use_state(|| None::<Result<IncidentRun, String>>);
     // The answer stays revealed while further fixes play.
-    let is_revealed = use_state(|| false);
+    let is_revealed = use_state(|| exercise.is_revealed);
     let has_all_choices = use_state(|| !exercise.is_beginner);
     let task = use_mut_ref(|| None::<AbortOnDrop>);
     let chart = use_node_ref();

@@ -9,21 +9,18 @@ pub(super) use exercise::OnCall;
 
 use super::progress::random;
 use crate::browser::now_ms;
-use crate::context::{Keep, Kept, Pace, address, use_run};
-use crate::lesson::progress::is_done;
+use crate::context::address;
 use crate::site::{heading, problem};
+use crate::store;
 use gloo::timers::future::TimeoutFuture;
 use partitura_exam::{LagCause, OnCallMemory};
 use partitura_format::shortened;
 use partitura_lesson::practice::PracticePage;
+use partitura_store::FinishedLessons;
 use yew::prelude::*;
 
 /// How long the simulation may keep the page from drawing, in milliseconds.
 const SLICE_MS: f64 = 30.0;
-
-impl Keep for OnCallMemory {
-    const KEY: &'static str = "partitura.on-call";
-}
 
 /// Calls `step` until it returns true, and lets the page draw in between.
 async fn in_slices(mut step: impl FnMut() -> bool) {
@@ -46,16 +43,14 @@ pub struct OnCallPageProps {
 /// `seed` changes.
 #[partitura_component::component]
 pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
-    let context = use_run(Pace::Still);
     // The cause that the user has named, once they have answered.
     let named = use_state(|| None::<LagCause>);
-    let memory = context.dispatch::<Kept<OnCallMemory>>();
-    let is_beginner = memory.get().0.is_beginner();
+    let is_beginner = store::read::<OnCallMemory>().is_beginner();
     // Without a seed in the URL, choose an incident by what the user has practised, and redirect to it.
     use_effect_with(seed.is_none(), move |is_new| {
         if *is_new {
-            // `is_done` tells which lessons the user has finished.
-            let seed = memory.get().0.next_seed(is_done, &mut random());
+            let finished: FinishedLessons = store::read();
+            let seed = store::read::<OnCallMemory>().next_seed(|id| finished.contains(id), &mut random());
             address::redirect(&PracticePage::OnCall(Some(seed.to_string())).to_string());
         }
     });
@@ -63,8 +58,8 @@ pub fn OnCallPage(OnCallPageProps { seed }: &OnCallPageProps) -> Html {
     let new_incident_link =
         |text: &'static str| html! { <a class="strong" href={PracticePage::OnCall(None).to_string()}>{ text }</a> };
     let setter = named.setter();
-    let on_name = context.callback(move |context, [named, cause]: [LagCause; 2]| {
-        context.keep(|memory: &mut OnCallMemory| memory.note(cause, named == cause));
+    let on_name = Callback::from(move |[named, cause]: [LagCause; 2]| {
+        store::change(|memory: &mut OnCallMemory| memory.note(cause, named == cause));
         setter.set(Some(named));
     });
     let body = match seed

@@ -6,6 +6,7 @@ mod report;
 mod requirements;
 mod rubric;
 mod runs;
+mod stored;
 #[cfg(test)]
 mod tests;
 
@@ -14,19 +15,20 @@ pub use report::{MockReport, ReportLine};
 pub use requirements::Clarification;
 pub use rubric::{Criterion, RUBRIC};
 pub use runs::{MockRuns, MockSubmission};
+pub use stored::ReportLinkError;
 
-use crate::FixOutcome;
+use crate::{FixOutcome, Incident};
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::practice::{COMMON, Level, MadePoints, QuestionBank};
-use rand::Rng;
 use rand::seq::SliceRandom;
+use rand::{Rng, RngExt};
 use serde::{Deserialize, Serialize};
 
 const QUESTIONS: usize = 2;
 
-/// The state of a mock interview: what was asked and answered. It is stored as JSON in browsers and links, so the names
-/// of its fields must not change, and a new field needs a default.
+/// The state of a mock interview: what was asked and answered. It is stored as JSON in browsers and links, so a change
+/// of its fields needs a new version of both.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MockInterview {
     /// The level of the role, which decides the challenge and the questions.
@@ -72,6 +74,9 @@ pub struct MockInterview {
     pub questions: Vec<String>,
     /// The points that the candidate has ticked, for each answered closing question.
     pub points: Vec<MadePoints>,
+    /// The points that are ticked so far for the open closing question. `None` until its answer is revealed.
+    #[serde(default)]
+    pub open_points: Option<MadePoints>,
     /// The current stage of the interview.
     pub stage: MockStage,
     /// The time so far, without the pauses.
@@ -97,7 +102,6 @@ pub enum MockStage {
     /// The candidate estimates one number.
     Estimate,
     /// The candidate builds the design. It can change only in this stage.
-    #[serde(alias = "Tasks")]
     Design,
     /// The candidate answers the follow-up question at this index.
     FollowUp(usize),
@@ -147,22 +151,22 @@ impl MockInterview {
             opened_objections: Vec::new(),
             choices: Vec::new(),
             // The seed of the incident that the candidate must diagnose.
-            incident: Some(random.next_u32()),
+            incident: Some(random.random_range(0..Incident::SEEDS)),
             named_cause: None,
             first_fix: None,
             questions,
             points: Vec::new(),
+            open_points: None,
             stage: MockStage::Requirements,
             used_ms: 0,
             is_paused: false,
         }
     }
 
-    /// Whether only the report remains. An interview from an earlier version counts as over, because it cannot be
-    /// continued.
+    /// Whether only the report remains.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.stage == MockStage::Report || self.seed.is_none()
+        self.stage == MockStage::Report
     }
 
     /// Asks the interviewer, unless the candidate has asked that before, or has used up the questions.
@@ -207,6 +211,7 @@ impl MockInterview {
     /// Records the points ticked for the current closing question. The last question ends the interview.
     pub fn note_points(&mut self, made: MadePoints) {
         self.points.push(made);
+        self.open_points = None;
         if self.points.len() >= self.questions.len() {
             self.stage = MockStage::Report;
         }

@@ -255,18 +255,15 @@ fn incident(interview: &MockInterview) -> Option<ReportLine> {
     let your_answer = named.map_or("You gave no answer".to_owned(), |named| {
         format!("You said “{}”", named.row().title)
     });
-    let mistake = if named != Some(cause) {
-        Some(format!("{your_answer}. The answer is “{}”.", cause.row().title))
-    } else if let Some(tried) = &interview.first_fix
-        && !tried.works
-    {
-        Some(format!(
-            "You found the cause, but “{}” was wrong. The right fix is “{}”.",
-            tried.title,
-            fix.title()
-        ))
-    } else {
-        None
+    let right_fix = format!("The right fix is “{}”.", fix.title());
+    let mistake = match &interview.first_fix {
+        _ if named != Some(cause) => Some(format!("{your_answer}. The answer is “{}”.", cause.row().title)),
+        None => Some(format!("You found the cause, but tried no fix. {right_fix}")),
+        Some(tried) if tried.works => None,
+        Some(tried) => Some(format!(
+            "You found the cause, but “{}” was wrong. {right_fix}",
+            tried.title
+        )),
     };
     Some(ReportLine {
         title: Incident::QUESTION.to_owned(),

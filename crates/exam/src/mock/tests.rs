@@ -1,6 +1,6 @@
 use super::*;
 use crate::tests::bank;
-use crate::{best_design, pack, unpack};
+use crate::{LagCause, best_design, pack, unpack};
 use partitura_engine::base::Random;
 use partitura_judge::FollowUp;
 use partitura_lesson::ListedLesson;
@@ -38,6 +38,18 @@ fn each_role_gets_two_questions_and_a_challenge_of_its_level() {
         assert_eq!(challenge.level, level);
         assert_eq!(unpack(&pack(&interview)), Some(interview));
     }
+}
+
+#[test]
+fn the_incident_has_each_cause_equally_often() {
+    let bank = bank();
+    let mut random = Random::named(1, "mock");
+    let mut counts = LagCause::ALL.map(|_| 0);
+    for _ in 0..200 * counts.len() {
+        let seed = MockInterview::new(Level::Junior, &bank, &mut random).incident.unwrap();
+        counts[Incident::from_seed(seed).cause as usize] += 1;
+    }
+    assert!(counts.iter().all(|count| (150..250).contains(count)), "{counts:?}");
 }
 
 #[test]
@@ -179,10 +191,17 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     assert_eq!(report.sections[3].0, "Follow-ups: 3 of 4 right");
     let cause = crate::Incident::from_seed(strong.incident.unwrap()).cause;
     strong.named_cause = Some(cause.row().id.to_owned());
-    let report = MockReport::new(&strong, &runs, &bank).unwrap();
-    assert_eq!(report.sections[3].0, "Follow-ups: 4 of 4 right");
+    let (heading, lines) = &MockReport::new(&strong, &runs, &bank).unwrap().sections[3];
+    assert_eq!(heading, "Follow-ups: 3 of 4 right");
+    assert!(lines[3].mistake.as_ref().unwrap().contains("tried no fix"));
 
     let mut unfixed = strong.clone();
+    strong.first_fix = Some(TriedFix {
+        title: cause.row().fix.title().to_owned(),
+        works: true,
+    });
+    let report = MockReport::new(&strong, &runs, &bank).unwrap();
+    assert_eq!(report.sections[3].0, "Follow-ups: 4 of 4 right");
     for (fix, mark) in [
         (crate::Fix::Salt, crate::FixMark::WrongAlthoughLagFell),
         (cause.row().fix, crate::FixMark::Right),
@@ -255,7 +274,8 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
 fn an_interview_of_an_earlier_version_still_opens_as_a_report() {
     let json = r#"{"level":"junior","questions":["acks"],"points":[],"challenge":"comments","design":"","choices":[0],
         "stage":"Tasks","used_ms":5,"is_paused":false}"#;
-    let old: MockInterview = serde_json::from_str(json).unwrap();
+    let json: serde_json::Value = serde_json::from_str(json).unwrap();
+    let old: MockInterview = serde_json::from_value(MockInterview::upgraded(json)).unwrap();
     let report = MockReport::new(&old, &MockRuns::new(&MockSubmission::new(&old)).unwrap(), &bank()).unwrap();
     assert_eq!((old.is_over(), report.sections.len()), (true, 2));
 }

@@ -28,7 +28,7 @@ pub(crate) use path::Segment;
 pub use question::ObservedMetric;
 pub use run::ScriptEntry;
 pub use steps::StepRecording;
-pub use store::{DraftStorage, DraftStore, StoredDraft};
+pub use store::{Drafts, StoredDraft};
 
 use crate::file::parse::SCRIPT;
 use crate::file::write::escape_markup;

@@ -12,8 +12,15 @@ const LEADING: [&str; 10] = [
     "name", "at", "from", "title", "question", "answer", "observe", "target", "text", "hint",
 ];
 
-/// Converts a lesson stored as JSON to a draft. Returns `None` if the JSON does not have the shape of a lesson.
-pub(super) fn read(lesson: &Json) -> Option<Draft> {
+impl Draft {
+    /// Converts a lesson stored as JSON to a draft. Returns `None` if the JSON does not have the shape of a lesson.
+    #[must_use]
+    pub fn from_json_fields(lesson: &Json) -> Option<Self> {
+        read(lesson)
+    }
+}
+
+fn read(lesson: &Json) -> Option<Draft> {
     // A lesson has a list of steps.
     lesson["step"].as_array()?;
     let mut draft = Draft::default();

@@ -1,6 +1,10 @@
 //! The guesses that were made in lessons, and when a wrong one is asked again.
 
+use super::PathId;
+use crate::{NamedAnswer, Revision, Scenario};
+use partitura_engine::base::ShortMap;
 use serde::{Deserialize, Serialize};
+use tiny_sort::stable::sort_by_key;
 
 /// A person's guess at the question of a lesson step, with the right answer, both worded as in the lesson.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -8,7 +12,9 @@ use serde::{Deserialize, Serialize};
 pub struct JudgedGuess {
     /// The id of the lesson.
     pub lesson: String,
-    /// The number of the step, counted from 1.
+    /// The revision of the lesson that has asked.
+    pub revision: u32,
+    /// The number of the step in that revision, counted from 1.
     pub step: usize,
     /// The question that the step asked.
     pub question: String,
@@ -24,37 +30,112 @@ pub struct JudgedGuess {
     pub missed_on: Option<u32>,
 }
 
-/// The last guess at each question, by lesson and step. Browsers keep it as JSON. Days count from 1970, in local time.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct JudgedGuesses(Vec<JudgedGuess>);
-
-impl JudgedGuesses {
-    /// Records a guess, replacing any earlier one for the same step. A right guess on the day of a wrong one proves
-    /// nothing, so the question stays missed. `today` is in days since 1970.
-    pub fn note(&mut self, mut guess: JudgedGuess, today: u32) {
-        let earlier = self
-            .0
-            .extract_if(.., |one| one.lesson == guess.lesson && one.step == guess.step)
-            .last();
-        let was_missed = earlier.is_some_and(|earlier| earlier.missed_on >= Some(today));
-        guess.missed_on = (was_missed || !guess.is_right).then_some(today);
-        let index = self
-            .0
-            .partition_point(|one| (&one.lesson, one.step) < (&guess.lesson, guess.step));
-        self.0.insert(index, guess);
+impl JudgedGuess {
+    /// Returns the lesson and the step number, from 1, that the guess's step is today.
+    #[must_use]
+    pub fn step_today(&self) -> (&str, usize) {
+        Revision::step_today(&self.lesson, self.revision, self.step).unwrap_or((&self.lesson, self.step))
     }
 
-    /// The guesses in one lesson.
-    pub fn of(&self, lesson: &str) -> impl Iterator<Item = &JudgedGuess> {
-        self.0.iter().filter(move |guess| guess.lesson == lesson)
+    /// Returns the address of that step on `path`.
+    #[must_use]
+    pub fn address(&self, path: PathId) -> String {
+        let (lesson, step) = self.step_today();
+        path.address_of(lesson, Some(step))
+    }
+}
+
+/// What a person has done at one question.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SavedGuess {
+    /// The answer that the lesson opens with. `None` if it asks again.
+    pub answer: Option<NamedAnswer>,
+    /// The choices whose actions have played to the end.
+    pub tried: Vec<NamedAnswer>,
+    /// Whether `judged` is about `answer`. It is not until the clip has shown the solution.
+    is_judged: bool,
+    /// The last guess whose solution the person has seen.
+    judged: Option<JudgedGuess>,
+}
+
+impl SavedGuess {
+    /// Replaces the answer. With `None`, the lesson asks again.
+    pub fn set_answer(&mut self, answer: Option<NamedAnswer>) {
+        self.answer = answer;
+        self.tried.clear();
+        self.is_judged = false;
+    }
+
+    /// Whether the person has seen the solution since the answer.
+    #[must_use]
+    pub fn is_judged(&self) -> bool {
+        self.is_judged
+    }
+
+    /// Records the verdict on the answer. Only the first counts, because a replay of the clip is no new guess. A right
+    /// guess on the day of a wrong one proves nothing, so the question stays missed. `today` is in days since 1970.
+    pub fn judge(&mut self, mut guess: JudgedGuess, today: u32) {
+        if self.is_judged {
+            return;
+        }
+        let was_missed = self.judged.as_ref().and_then(|earlier| earlier.missed_on) >= Some(today);
+        guess.missed_on = (was_missed || !guess.is_right).then_some(today);
+        self.judged = Some(guess);
+        self.is_judged = true;
+    }
+}
+
+/// A person's guesses, by lesson and by the name of the question. Days count from 1970, in local time.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedGuesses(ShortMap<String, SavedGuess>);
+
+impl SavedGuesses {
+    /// Returns the key under which a guess is stored.
+    #[must_use]
+    pub fn key(lesson: &str, question: &str) -> String {
+        format!("{lesson} {question}")
+    }
+
+    /// Returns the guess at the question with that name.
+    #[must_use]
+    pub fn get(&self, lesson: &str, question: &str) -> Option<&SavedGuess> {
+        self.0.get(&Self::key(lesson, question))
+    }
+
+    /// Returns the guess at the question with that name, for a change. It is blank if there was none.
+    pub fn get_mut(&mut self, lesson: &str, question: &str) -> &mut SavedGuess {
+        self.0.or_default(Self::key(lesson, question))
+    }
+
+    /// Forgets the judged guesses at questions that a lesson no longer asks, because a wrong one would be due for ever.
+    /// Those of a later revision stay: a newer tab has saved them.
+    pub fn forget_removed_questions(&mut self, lesson: &Scenario) {
+        let start = Self::key(&lesson.id, "");
+        self.0.retain(|key, guess| {
+            let name = key.strip_prefix(&start);
+            let is_unknown = name.is_some_and(|name| lesson.question_named(name).is_none());
+            let judged = guess.judged.as_ref();
+            !is_unknown || judged.is_none_or(|judged| judged.revision > lesson.revision)
+        });
+    }
+
+    /// Returns the last judged guess at each question, by lesson and step.
+    #[must_use]
+    pub fn judged(&self) -> Vec<&JudgedGuess> {
+        let mut all = Vec::from_iter(self.0.values().filter_map(|guess| guess.judged.as_ref()));
+        sort_by_key(&mut all, |guess| guess.step_today());
+        all
     }
 
     /// Returns the guesses to ask again: the wrong ones at once, because the interview may be tomorrow, and once more
-    /// on a later day. `today` is in days since 1970.
-    pub fn due(&self, today: u32) -> impl Iterator<Item = &JudgedGuess> {
-        self.0
-            .iter()
-            .filter(move |guess| !guess.is_right || guess.missed_on.is_some_and(|day| day < today))
+    /// on a later day. A lesson that was merged into another asks nothing any more.
+    #[must_use]
+    pub fn due(&self, today: u32) -> Vec<&JudgedGuess> {
+        let mut due = self.judged();
+        due.retain(|guess| !guess.is_right || guess.missed_on.is_some_and(|day| day < today));
+        due.retain(|guess| Revision::current(&guess.lesson).is_some());
+        due
     }
 }
 
@@ -62,30 +143,61 @@ impl JudgedGuesses {
 mod tests {
     use super::*;
 
+    fn verdict(is_right: bool) -> JudgedGuess {
+        JudgedGuess {
+            lesson: "salting".to_owned(),
+            revision: 2,
+            is_right,
+            ..JudgedGuess::default()
+        }
+    }
+
+    fn guess(guesses: &mut SavedGuesses, is_right: bool, day: u32) {
+        let saved = guesses.get_mut("salting", "why");
+        saved.set_answer(Some(NamedAnswer::Number(1)));
+        saved.judge(verdict(is_right), day);
+    }
+
     #[test]
     fn a_missed_guess_is_due_at_once_and_again_until_it_is_known_on_a_later_day() {
-        let mut guesses = JudgedGuesses::default();
+        let mut guesses = SavedGuesses::default();
         let turns = [(1, true), (1, false), (1, true), (2, false), (5, true)];
         let due = turns.map(|(day, is_right)| {
-            guesses.note(
-                JudgedGuess {
-                    is_right,
-                    ..JudgedGuess::default()
-                },
-                day,
-            );
-            assert!(guesses.of("").map(|guess| guess.is_right).eq([is_right]));
-            [day, day + 1].map(|day| guesses.due(day).count())
+            guess(&mut guesses, is_right, day);
+            assert!(guesses.judged().iter().map(|guess| guess.is_right).eq([is_right]));
+            [day, day + 1].map(|day| guesses.due(day).len())
         });
         assert_eq!(due, [[0, 0], [1, 1], [0, 1], [1, 1], [0, 0]]);
     }
 
     #[test]
-    fn the_guesses_of_an_earlier_version_are_read() {
-        let stored = r#"[{"lesson":"a","step":2,"question":"?","given":"3","answer":"4","why":".","isRight":false}]"#;
-        assert_eq!(
-            serde_json::from_str::<JudgedGuesses>(stored).unwrap().of("a").count(),
-            1
-        );
+    fn a_replay_on_a_later_day_is_no_new_guess() {
+        let mut guesses = SavedGuesses::default();
+        guess(&mut guesses, false, 1);
+        guess(&mut guesses, true, 1);
+        guesses.get_mut("salting", "why").judge(verdict(true), 2);
+        assert_eq!(guesses.due(2).len(), 1);
+    }
+
+    #[test]
+    fn a_miss_stays_due_when_its_lesson_starts_again_but_not_when_its_question_is_gone() {
+        let mut guesses = SavedGuesses::default();
+        guess(&mut guesses, false, 1);
+        guesses.get_mut("salting", "why").set_answer(None);
+        let mut lesson = Scenario::built_in("salting").unwrap();
+        let ask = lesson.steps.iter_mut().find_map(|step| step.ask.as_mut()).unwrap();
+        ask.name = "why".to_owned();
+        guesses.forget_removed_questions(&lesson);
+        guesses.forget_removed_questions(&Scenario::built_in("broker-dies").unwrap());
+        assert_eq!(guesses.due(1).len(), 1);
+
+        // A tab with an earlier revision does not know the question either.
+        lesson.steps.clear();
+        lesson.revision = 1;
+        guesses.forget_removed_questions(&lesson);
+        assert_eq!(guesses.due(1).len(), 1);
+        lesson.revision = 3;
+        guesses.forget_removed_questions(&lesson);
+        assert_eq!(guesses.due(1).len(), 0);
     }
 }

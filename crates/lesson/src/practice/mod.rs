@@ -21,7 +21,7 @@ pub use address::{PracticeAddress, PracticePage, PracticeSection};
 pub use bank::{QuestionBank, QuestionSubject};
 pub use cheat_sheet::{CheatSheet, SheetSection};
 pub use common::COMMON;
-pub use guesses::{JudgedGuess, JudgedGuesses};
+pub use guesses::{JudgedGuess, SavedGuess, SavedGuesses};
 pub use memory::{OpenCard, PracticeMemory, QuestionStatus};
 pub use path::{PathId, PathPage};
 pub use proof::{OpenedProof, Proof};

@@ -1,13 +1,14 @@
 //! A round of practice questions, its options, and when a missed question is repeated in it.
 
 use super::{InterviewQuestion, Level, QuestionBank};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// The number of other questions after which a missed question is repeated, once, in the same round.
 const OTHERS_BETWEEN: usize = 3;
 
 /// The options for a round of practice questions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct RoundOptions {
     /// The job level of the questions. `None` means all levels.
     pub level: Option<Level>,
@@ -52,7 +53,8 @@ impl RoundOptions {
 }
 
 /// The progress of a round of practice questions, as lists of question ids.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Round {
     /// The questions that are still to be asked, the next one first.
     pub waiting: Vec<String>,

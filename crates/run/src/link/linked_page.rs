@@ -23,6 +23,8 @@ pub struct LinkedPage {
     pub path: Option<PathId>,
     /// Whether the link names a moment of a run, and no step of a lesson.
     pub is_moment: bool,
+    /// Whether the link names the summary of a lesson.
+    pub is_summary: bool,
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
 }

@@ -32,6 +32,9 @@ use partitura_lesson::practice::PathId;
 use partitura_lesson::{Revision, Scenario, ViewId};
 use std::rc::Rc;
 
+/// The value of `step` that names a lesson's summary.
+const SUMMARY: &str = "summary";
+
 /// The contents of a shareable link: a run, and the moment and view at which to open it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Link {
@@ -49,6 +52,8 @@ pub struct Link {
     pub actions: Vec<Action>,
     /// The open step, from 0. In the text it counts from 1.
     pub step: Option<usize>,
+    /// Whether the lesson's summary is open. `step` is then the last one.
+    pub is_summary: bool,
     /// The virtual time at which the link opens the run.
     pub at_us: Option<Micros>,
     /// The last use of the lesson step's control, if the link's settings and actions come from that control.
@@ -86,6 +91,7 @@ impl Link {
             settings: Vec::new(),
             actions: Vec::new(),
             step: None,
+            is_summary: false,
             at_us: None,
             control: None,
             versus: None,

@@ -1,6 +1,6 @@
 //! Writes a run as the text of a link.
 
-use super::{Action, Link, Versus, ViewId, versus};
+use super::{Action, Link, SUMMARY, Versus, ViewId, versus};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{Setting, write_action_for};
 use partitura_engine::sim::Command;
@@ -44,9 +44,11 @@ pub(super) fn parts(link: &Link) -> String {
         // The first column of a learning path's row is its name.
         let _ = write!(text, ";path={}", path.row()[0]);
     }
-    if let Some(step) = link.step {
+    match link.step {
+        Some(_) if link.is_summary => _ = write!(text, ";step={SUMMARY}"),
         // A link counts steps from 1, and the values of a control, too.
-        let _ = write!(text, ";step={}", step + 1);
+        Some(step) => _ = write!(text, ";step={}", step + 1),
+        None => {}
     }
     if let Some(at_us) = link.at_us {
         let _ = write!(text, ";at={}", seconds(at_us));

@@ -7,7 +7,7 @@ use super::Playback;
 use crate::attempt_result::{self, AttemptResult};
 use crate::guess::{GivenAnswer, Guess};
 use crate::{Action, ActionOrigin, Plan};
-use partitura_engine::sim::Command;
+use partitura_engine::sim::{Command, World};
 use partitura_lesson::{ANSWER_DELAY_US, Ask};
 
 impl Playback {
@@ -44,7 +44,7 @@ impl Playback {
     /// none, the first that has not been tried.
     pub fn next_attempt(&self) -> Option<usize> {
         let ask = self.action_question()?;
-        let is_open = |index: &usize| self.guess().is_none_or(|guess| guess.result_of(*index).is_none());
+        let is_open = |index: &usize| self.guess().is_none_or(|guess| !guess.has_tried(*index));
         match ask.scripted_choice() {
             Some(right) => (is_open(&right) && self.attempt() != Some(right)).then_some(right),
             None => (0..ask.choices().len()).find(is_open),
@@ -137,18 +137,35 @@ impl Playback {
     /// Keeps the result with which the played answer has ended.
     pub(super) fn end_attempt(&mut self) -> Option<()> {
         let attempt = self.attempt()?;
-        let world = self.run().world();
-        let result = AttemptResult {
-            text: attempt_result::describe(self.step()?.metric.as_ref()?, self.counted, world)?,
-            is_goal_met: self
-                .action_question()?
-                .is_goal_met(self.guess()?.before.as_ref()?, world),
-        };
+        let result = self.result_in(self.run().world())?;
         self.guess_mut()?.results.insert(attempt, result);
         Some(())
     }
 
-    fn guess_mut(&mut self) -> Option<&mut Guess> {
+    /// Plays the answers that were tried in an earlier visit, for their results. The run must be at the start of the
+    /// clip.
+    pub(super) fn repeat_earlier_attempts(&mut self) -> Option<()> {
+        for index in self.guess()?.tried_earlier.clone() {
+            if self.guess()?.result_of(index).is_none() {
+                let choice = self.action_question()?.choices().get(index)?;
+                let result = self.result_in(&choice.play(self.run().world(), self.step()?.until_us()))?;
+                self.guess_mut()?.results.insert(index, result);
+            }
+        }
+        Some(())
+    }
+
+    /// Returns the result of an attempt that has ended in `world`.
+    fn result_in(&self, world: &World) -> Option<AttemptResult> {
+        Some(AttemptResult {
+            text: attempt_result::describe(self.step()?.metric.as_ref()?, self.counted, world)?,
+            is_goal_met: self
+                .action_question()?
+                .is_goal_met(self.guess()?.before.as_ref()?, world),
+        })
+    }
+
+    pub(super) fn guess_mut(&mut self) -> Option<&mut Guess> {
         self.guesses.iter_mut().find(|guess| guess.step == self.step)
     }
 }

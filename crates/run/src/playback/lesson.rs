@@ -101,6 +101,11 @@ impl Playback {
     /// needs them.
     pub(super) fn open_summary(&mut self) {
         self.is_at_summary = true;
+        self.fill_in_solutions();
+    }
+
+    /// Plays the lesson as it is written, if that is needed to know the solution of each guess.
+    pub(super) fn fill_in_solutions(&mut self) {
         if self
             .guesses
             .iter()
@@ -374,6 +379,9 @@ impl Playback {
         }
         // If the question compares its answers with doing nothing, this plays the clip once without any action.
         self.measure_baseline();
+        if !self.has_left_lesson() {
+            self.repeat_earlier_attempts();
+        }
         // Without a clip there is nothing to wait for, so the question is solved at once.
         if !has_clip {
             self.end_clip();

@@ -12,6 +12,7 @@ mod lesson;
 mod live;
 mod mode;
 mod preset;
+mod restore;
 mod search;
 mod sides;
 mod stage;
@@ -537,6 +538,7 @@ impl Playback {
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
         let mut link = Link::from_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
+        link.is_summary = self.is_at_summary;
         link.control = self.control_use();
         link.selection = self.run().known_selection();
         match &self.runs.right {

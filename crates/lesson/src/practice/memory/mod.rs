@@ -3,12 +3,10 @@
 
 use super::common::rank;
 use super::{MadePoints, QuestionBank, Round, RoundOptions};
+use partitura_engine::base::ShortMap;
 use rand::Rng;
 use rand::seq::SliceRandom;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serde_json::Value;
-use std::collections::BTreeMap;
+use serde::{Deserialize, Serialize};
 use tiny_sort::stable::sort_by_key;
 
 /// The number of right answers in a row after which a missed question stops being repeated.
@@ -27,8 +25,8 @@ pub enum QuestionStatus {
 }
 
 /// The state of the flashcard that is currently open.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
 pub struct OpenCard {
     /// The id of the question. Empty if none is open.
     pub id: String,
@@ -39,10 +37,8 @@ pub struct OpenCard {
     /// Whether the model answer is shown.
     pub revealed: bool,
     /// The person's choice, for a true-or-false statement.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub guess: Option<bool>,
     /// The points of the model answer that the person has ticked.
-    #[serde(skip)]
     pub points: MadePoints,
 }
 
@@ -55,51 +51,31 @@ impl OpenCard {
 }
 
 /// A person's progress. Browsers keep it as JSON, so the names of its fields must not change.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct PracticeMemory {
     /// The options for the next round.
     pub options: RoundOptions,
     /// The number of right answers still needed, by the id of each answered question.
-    owed: BTreeMap<String, u32>,
+    owed: ShortMap<String, u32>,
     round: Option<Round>,
     card: OpenCard,
 }
 
 impl PracticeMemory {
-    /// Reads what [`PracticeMemory::to_json`] has written. A corrupt field gets its default value, and the others are
-    /// kept. Questions that no longer exist are left out.
+    /// Makes stored progress fit the questions of today: a round asks only those, and the options choose some. The
+    /// answers to other questions stay, because another version of the page may have them.
     #[must_use]
-    pub fn from_json(text: &str, bank: &QuestionBank) -> Self {
-        let stored: Value = serde_json::from_str(text).unwrap_or_default();
-        // `owed` has the number of right answers that each question still needs.
-        let owed = stored["owed"].as_object().into_iter().flatten();
-        let owed = owed.filter_map(|(id, times)| Some((bank.find(id)?.id.clone(), read(times)?)));
-        let round = &stored["round"];
-        let card = &stored["card"];
-        Self {
-            options: read_options(&stored["options"], bank),
-            owed: owed.collect(),
-            round: round.is_object().then(|| Round {
-                waiting: read_ids(&round["waiting"], bank),
-                known: read_ids(&round["known"], bank),
-                missed: read_ids(&round["missed"], bank),
-            }),
-            card: OpenCard {
-                id: read(&card["id"]).unwrap_or_default(),
-                notes: read(&card["notes"]).unwrap_or_default(),
-                // Earlier versions have stored fractions.
-                used_ms: card["usedMs"].as_f64().unwrap_or_default() as u64,
-                revealed: read(&card["revealed"]).unwrap_or_default(),
-                guess: read(&card["guess"]),
-                points: MadePoints::default(),
-            },
+    pub fn fitted_to(mut self, bank: &QuestionBank) -> Self {
+        if let Some(round) = &mut self.round {
+            for ids in [&mut round.waiting, &mut round.known, &mut round.missed] {
+                ids.retain(|id| bank.find(id).is_some());
+            }
         }
-    }
-
-    /// Serialises the progress for the browser's storage.
-    #[must_use]
-    pub fn to_json(&self) -> String {
-        serde_json::json!(self).to_string()
+        if self.options.round_size(bank) == 0 {
+            self.options = RoundOptions::default();
+        }
+        self
     }
 
     /// Takes the answers that were given in another tab. The round and the open question of this tab stay.
@@ -123,11 +99,11 @@ impl PracticeMemory {
         !self.owed.is_empty()
     }
 
-    /// Returns the ids of the missed questions, which have to be repeated.
-    pub fn missed(&self) -> impl Iterator<Item = &str> {
+    /// Returns the ids of the missed questions in `bank`, which have to be repeated.
+    pub fn missed<'m>(&'m self, bank: &'m QuestionBank) -> impl Iterator<Item = &'m str> {
         self.owed
             .iter()
-            .filter(|(_, times)| **times > 0)
+            .filter(|(id, times)| **times > 0 && bank.find(id).is_some())
             .map(|(id, _)| id.as_str())
     }
 
@@ -140,7 +116,12 @@ impl PracticeMemory {
     /// Starts a round with the chosen options. It picks missed questions first, then new ones, then known ones. Common
     /// questions are preferred among the new ones, and are asked first. The rest come in random order.
     pub fn start_round(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
-        let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
+        self.start_round_with(&self.options.clone(), bank, random);
+    }
+
+    /// Like [`PracticeMemory::start_round`], but with other options than the chosen ones, which stay.
+    pub fn start_round_with(&mut self, options: &RoundOptions, bank: &QuestionBank, random: &mut impl Rng) {
+        let mut ids: Vec<String> = options.matching(bank).map(|one| one.id.clone()).collect();
         ids.shuffle(random);
         sort_by_key(&mut ids, |id| {
             (
@@ -148,7 +129,7 @@ impl PracticeMemory {
                 (self.status(id) == QuestionStatus::New).then(|| rank(id)),
             )
         });
-        ids.truncate(self.options.round_size(bank));
+        ids.truncate(options.round_size(bank));
         self.start_round_of(ids, random);
     }
 
@@ -167,8 +148,8 @@ impl PracticeMemory {
     }
 
     /// Starts a round of all missed questions, whatever the options are.
-    pub fn repeat_missed(&mut self, random: &mut impl Rng) {
-        self.start_round_of(self.missed().map(str::to_owned).collect(), random);
+    pub fn repeat_missed(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
+        self.start_round_of(self.missed(bank).map(str::to_owned).collect(), random);
     }
 
     fn start_round_of(&mut self, mut waiting: Vec<String>, random: &mut impl Rng) {
@@ -209,7 +190,7 @@ impl PracticeMemory {
 
     /// Records whether the person knew a question, without advancing the round.
     pub fn answer(&mut self, id: &str, is_known: bool) {
-        let owed = self.owed.entry(id.to_owned()).or_default();
+        let owed = self.owed.or_default(id.to_owned());
         *owed = if is_known {
             owed.saturating_sub(1)
         } else {
@@ -236,27 +217,6 @@ impl PracticeMemory {
         self.round = earlier.round;
         self.card = earlier.card;
     }
-}
-
-fn read<T: DeserializeOwned>(value: &Value) -> Option<T> {
-    T::deserialize(value).ok()
-}
-
-fn read_ids(list: &Value, bank: &QuestionBank) -> Vec<String> {
-    let ids = list.as_array().into_iter().flatten().filter_map(Value::as_str);
-    ids.filter(|id| bank.find(id).is_some()).map(str::to_owned).collect()
-}
-
-fn read_options(stored: &Value, bank: &QuestionBank) -> RoundOptions {
-    let usual = RoundOptions::default();
-    // Earlier versions stored an empty string to mean all levels or all subjects.
-    let options = RoundOptions {
-        level: read(&stored["level"]),
-        subject: read(&stored["subject"]).filter(|id: &String| !id.is_empty()),
-        size: read(&stored["size"]).unwrap_or(usual.size),
-        seconds: read(&stored["seconds"]).unwrap_or(usual.seconds),
-    };
-    if options.round_size(bank) == 0 { usual } else { options }
 }
 
 #[cfg(test)]

@@ -1,9 +1,11 @@
-use super::super::{Level, sample};
+use super::super::sample;
 use super::*;
 use partitura_engine::base::Random;
 
 fn read_memory(text: &str) -> PracticeMemory {
-    PracticeMemory::from_json(text, &sample::bank())
+    serde_json::from_str::<PracticeMemory>(text)
+        .unwrap()
+        .fitted_to(&sample::bank())
 }
 
 fn drawn(memory: &mut PracticeMemory, seed: u64) -> Vec<String> {
@@ -56,14 +58,14 @@ fn all_missed_questions_are_repeated_whatever_the_options_are() {
     for (id, is_known) in [("a1", false), ("a2", true), ("b1", false)] {
         memory.answer(id, is_known);
     }
-    memory.repeat_missed(&mut Random::named(1, "practice"));
+    memory.repeat_missed(&sample::bank(), &mut Random::named(1, "practice"));
     for _ in 0..2 {
         memory.answer_in_round(true);
     }
     let mut round = memory.round().unwrap().clone();
     round.known.sort();
     assert_eq!((round.current(), round.known.join(" ")), (None, "a1 b1".to_owned()));
-    assert_eq!(memory.missed().count(), 2, "once is not enough");
+    assert_eq!(memory.missed(&sample::bank()).count(), 2, "once is not enough");
 }
 
 #[test]
@@ -78,62 +80,15 @@ fn a_card_lasts_until_it_is_answered_or_another_one_is_used() {
 }
 
 #[test]
-fn progress_that_earlier_versions_have_stored_is_read() {
+fn a_question_that_is_gone_is_not_asked_but_keeps_its_answer() {
     let memory = read_memory(
-        r#"{"options":{"level":"senior","subject":"","size":5,"seconds":0},"owed":{"a2":2,"b2":0},
-        "round":{"waiting":["a5","a2"],"known":["b2"],"missed":["a2"]},
-        "card":{"id":"a5","notes":"hm","usedMs":2503.699999999255,"revealed":true}}"#,
+        r#"{"options":{"subject":"gone"},"owed":{"a1":2,"gone":1},"round":{"waiting":["gone"],"known":["gone","b1"]}}"#,
     );
-    let options = RoundOptions {
-        level: Some(Level::Senior),
-        subject: None,
-        size: 5,
-        seconds: 0,
-    };
-    assert_eq!(memory.options, options);
-    assert_eq!(memory.missed().collect::<Vec<_>>(), ["a2"]);
-    assert_eq!(memory.status("b2"), QuestionStatus::Known);
-    let round = memory.round().unwrap();
-    let card = memory.card("a5");
-    assert_eq!(
-        (round.current(), round.current_number(), round.size()),
-        (Some("a5"), Some(3), 3)
-    );
-    assert_eq!(
-        (card.notes.as_str(), card.used_seconds(), card.revealed),
-        ("hm", 3, true)
-    );
-    assert_eq!(read_memory(&memory.to_json()), memory);
-}
-
-#[test]
-fn damaged_progress_loses_only_what_is_damaged() {
-    for text in [
-        "",
-        "null",
-        "7",
-        "[]",
-        "{",
-        r#"{"options":[],"owed":3,"round":null,"card":"x"}"#,
-    ] {
-        assert_eq!(read_memory(text), PracticeMemory::default(), "{text}");
-    }
-    let memory = read_memory(
-        r#"{"options":{"level":"chief","size":-1,"seconds":30},"owed":{"a1":2,"gone":1,"a2":"x"},
-        "round":{"waiting":7,"known":["gone",3,"b1"]},"card":{"id":"a1","usedMs":1e99}}"#,
-    );
-    assert_eq!(
-        (memory.options.level, memory.options.size, memory.options.seconds),
-        (None, 10, 30)
-    );
-    assert_eq!(memory.missed().collect::<Vec<_>>(), ["a1"]);
+    assert_eq!(memory.options, RoundOptions::default());
+    assert_eq!(memory.missed(&sample::bank()).collect::<Vec<_>>(), ["a1"]);
+    assert_eq!(memory.status("gone"), QuestionStatus::Missed);
     assert_eq!(memory.round().unwrap().known, ["b1"]);
     assert_eq!(memory.round().unwrap().current(), None);
-    assert_eq!(memory.card("a1").used_seconds(), u64::MAX / 1000);
-    assert_eq!(
-        read_memory(r#"{"options":{"subject":"gone"}}"#).options,
-        RoundOptions::default()
-    );
 }
 
 #[test]
@@ -167,11 +122,13 @@ fn forgetting_keeps_the_options_and_can_be_undone() {
 }
 
 #[test]
-fn the_first_guess_stays_across_a_reload() {
+fn the_first_guess_and_the_ticks_stay_across_a_reload() {
     let mut memory = PracticeMemory::default();
     memory.guess("a1", false);
     memory.guess("a1", true);
-    let card = PracticeMemory::from_json(&memory.to_json(), &sample::bank()).card("a1");
+    memory.card_mut("a1").points = MadePoints([true, false, true]);
+    let card = read_memory(&serde_json::to_string(&memory).unwrap()).card("a1");
+    assert_eq!(card.points.count(), 2);
     assert_eq!((card.guess, card.revealed), (Some(false), true));
     assert_eq!(memory.card("a2").guess, None);
 }

@@ -6,7 +6,7 @@ mod own;
 pub(super) use own::read_unpacked;
 
 use super::upgrade::{self, LinkTarget};
-use super::{Link, LinkProblem, Versus, agree, packing, versus};
+use super::{Link, LinkProblem, SUMMARY, Versus, agree, packing, versus};
 use crate::ActionOrigin;
 use crate::plan::with_script;
 use crate::{Action, Plan, RecordName};
@@ -240,8 +240,10 @@ impl LinkReader {
             "scenario" => self.scenario(&value)?,
             "revision" => self.revision(&value)?,
             "seed" => self.seed = Some(seed(&value)?),
+            "step" if value == SUMMARY => self.link.is_summary = true,
             "step" => {
-                let step: usize = value.parse().map_err(|_| "step must be a whole number")?;
+                let step: usize = value.parse().map_err(|_| "step must be a whole number, or summary")?;
+                self.link.is_summary = false;
                 self.link.step = Some(step.checked_sub(1).ok_or("steps count from 1")?);
             }
             "path" => {
@@ -432,6 +434,10 @@ impl LinkReader {
         }
         if self.link.view_id != Some(ViewId::Keys) {
             self.link.view_as = KeyEncoding::Text;
+        }
+        if self.link.is_summary {
+            self.link.step = Some(scenario.steps.len().saturating_sub(1));
+            self.link.is_summary = !scenario.remember.is_empty();
         }
         if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {
             self.link.step = None;

@@ -1,6 +1,7 @@
 //! Links to lessons that are now part of another one.
 
 use super::revision::{last_value, parts_in_latest, revision_number};
+use crate::link::SUMMARY;
 use crate::link::read::{decoded, plain_parts};
 use partitura_lesson::{MOVED, MovedLesson, Revision, link_to_current, question_of};
 
@@ -57,10 +58,15 @@ impl MovedLink {
         let old = moved.iter().find(|old| old.id == id)?;
         // A link without a step means step 1. An unreadable step becomes 0, which has no successor. Without a
         // successor, the link leads to that of step 1.
-        let step = last("step").map_or(Ok(1), str::parse).unwrap_or(0);
+        let step = match last("step") {
+            None => 1,
+            Some(SUMMARY) => old.steps.len(),
+            Some(step) => step.parse().unwrap_or(0),
+        };
         let kept = Revision::find(&id, revision_number(&plain)).and_then(Revision::earlier);
         let successor = match kept {
             Some(kept) if parts_in_latest(kept, &plain).is_none() => return None,
+            Some(_) if last("step") == Some(SUMMARY) => old.successor(step),
             Some(kept) => kept.latest_step(step).and_then(|step| old.successor(step)),
             None => old.successor(step),
         };

@@ -4,6 +4,7 @@
 //! Any other link is about a lesson, so it opens the same step in today's revision.
 
 use super::MovedLink;
+use crate::link::SUMMARY;
 use crate::link::read::{decoded, plain_parts};
 use partitura_lesson::{DEFAULT, EarlierRevision, Revision};
 
@@ -68,13 +69,13 @@ pub(super) fn revision_number(parts: &str) -> u32 {
 /// Translates the `parts` of a link to an `earlier` revision into those for the latest one, each with a `;` in front.
 /// `None` if the link is about its own run, or is damaged.
 pub(super) fn parts_in_latest(earlier: &EarlierRevision, parts: &str) -> Option<String> {
-    let step = match last_value(parts, "step") {
-        Some(step) => Some(step.parse::<usize>().ok()?),
-        None => None,
-    };
+    let step = last_value(parts, "step");
     let mut latest = String::new();
     let mut keeps_moment = false;
-    if let Some(step) = step {
+    if step == Some(SUMMARY) {
+        latest = format!(";step={SUMMARY}");
+    } else if let Some(step) = step {
+        let step: usize = step.parse().ok()?;
         latest = format!(";step={}", earlier.latest_step(step)?);
         keeps_moment = earlier.has_latest_run && earlier.namesakes[step - 1].is_some();
     }
@@ -125,6 +126,7 @@ mod tests {
             (true, shared, ";step=3;path=interview;at=19.000;room=flow;room.key=book"),
             (false, shared, ";step=3;path=interview;room=flow"),
             (true, "step=3;at=40.000", ";step=4"),
+            (true, "step=summary;at=40.000", ";step=summary"),
         ] {
             assert_eq!(in_latest(has_latest_run, parts).unwrap(), latest, "{parts}");
         }
