@@ -1,4 +1,4 @@
-//! The files of `tests/compat/older`, which use things that no longer exist, and older arguments of `--set`.
+//! The files of `tests/compat/older`, which use things that no longer exist.
 
 use crate::program::{partitura, stderr, successful_json};
 use partitura_lesson::{Draft, Scenario};
@@ -47,15 +47,4 @@ fn a_lesson_opens_without_the_work_queue() {
         &format!("60:3: the action \"start:w2\" {NO_QUEUE}"),
     ];
     assert_opens("queue-or-stream.toml", &notices, [154, 153]);
-}
-
-#[test]
-fn set_takes_the_older_names_of_settings() {
-    let digest = |change: &str| {
-        let arguments = ["run", "clicks-per-minute", "--set", change, "--until", "60s", "--json"];
-        successful_json(&partitura(&arguments))["digest"].clone()
-    };
-    assert_eq!(digest("per-minute/late.percent=30"), digest("clicks/late.percent=30"));
-    assert_ne!(digest("per-minute/late.percent=30"), digest("clicks/late.percent=0"));
-    assert_eq!(digest("join.check.partitions=true"), digest("kafka.streams=true"));
 }

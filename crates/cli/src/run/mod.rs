@@ -14,10 +14,10 @@ use crate::end::Failure;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::{format_seconds, parse_duration};
 use partitura_engine::setup::{
-    ScopedSetting, Setup, apply_all, check_command, check_nodes, parse_action_for, problems, validate,
+    ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, problems, validate,
 };
 use partitura_engine::sim::Command;
-use partitura_lesson::{Scenario, former};
+use partitura_lesson::Scenario;
 use partitura_run::export::event_json;
 use partitura_run::link::Link;
 use played::{Playing, Run};
@@ -148,14 +148,13 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
 fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Failure> {
     let parse = |change: &String| {
         let (name, value) = change.split_once('=').ok_or("expected NAME=VALUE")?;
-        let renamed = former::renamed_setting(name.trim());
-        let setting = ScopedSetting::named(renamed.as_deref().unwrap_or(name.trim()))?;
+        let setting = ScopedSetting::named(name.trim())?;
         // This only checks the value.
         setting.setting.canonical(value)?;
         Ok((setting, value.to_owned()))
     };
     let read = |change| parse(change).map_err(|message: String| format!("--set {change}: {message}"));
-    let settings = moved_to_topics(&all(changes.iter().map(read))?, &scenario.setup);
+    let settings = all(changes.iter().map(read))?;
     apply_all(&settings, &mut scenario.setup).map_err(|error| Failure::BadInput(error.to_string()))?;
     // Refuse a setting that has no effect, because another one switches it off.
     all(settings
@@ -170,15 +169,6 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
     let wrong = problems(setup).into_iter().chain(nodes);
     // This fails with all problems, or succeeds if there are none.
     all(wrong.map(|problem| Err(problem.message))).map(|_: Vec<()>| ())
-}
-
-/// Gives each setting that names a group, but now belongs to a topic, to the first topic of that group.
-fn moved_to_topics(settings: &[(ScopedSetting, String)], setup: &Setup) -> Vec<(ScopedSetting, String)> {
-    let setup = former::setup_with_groups(setup, settings.to_vec());
-    let moved = |(setting, value): &(ScopedSetting, String)| {
-        Some((former::moved_to_topic(setting, settings, &setup)?, value.clone()))
-    };
-    settings.iter().filter_map(moved).collect()
 }
 
 /// Adds the `--do` actions to the scenario. The error lists every invalid one. If two actions have the same time, the
