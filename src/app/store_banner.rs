@@ -4,6 +4,7 @@ use crate::components::banner::banner;
 use crate::components::button::button;
 use crate::store::{self, save_progress, use_status};
 use partitura_exam::Homework;
+use partitura_format::listed;
 use partitura_store::{Entry, StoreStatus};
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ fn message(status: &StoreStatus) -> Option<(String, String)> {
             false => "save your progress as a file",
         };
         return Some((
-            format!("Not saved: your {}.", status.unsaved.join(", ")),
+            format!("Not saved: your {}.", listed(&status.unsaved)),
             format!("{cause} Before you close the page, {advice}."),
         ));
     }
@@ -31,7 +32,7 @@ fn message(status: &StoreStatus) -> Option<(String, String)> {
     }
     if !status.set_aside.is_empty() {
         return Some((
-            format!("Set aside: a part of your {}.", status.set_aside.join(", ")),
+            format!("Set aside: a part of your {}.", listed(&status.set_aside)),
             "It could not be read, or another tab has replaced it. The rest is open. A progress file includes it unchanged.".to_owned(),
         ));
     }

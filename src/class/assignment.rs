@@ -11,8 +11,9 @@ use crate::site::{FilesMissing, heading, problem, waiting};
 use crate::store::{self, SAFARI_LIMIT, use_is_saved, use_stored};
 use partitura_exam::{Assignment, AssignmentWork, ClassPage, Homework, StudentSubmission, title_of};
 use partitura_format::counted;
-use partitura_lesson::Scenario;
 use partitura_lesson::practice::PathId;
+use partitura_lesson::{NamedAnswer, Scenario};
+use partitura_store::TabState;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -26,7 +27,9 @@ pub(super) struct AssignmentPageProps {
 /// Lists the parts of the assignment `named` in the URL, and lets the student hand in their work.
 #[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &AssignmentPageProps) -> Html {
-    let work = use_stored::<Homework>().on(work_key);
+    // Another tab may have opened another assignment since this one has.
+    let own_key = store::read::<TabState>().assignment;
+    let work = use_stored::<Homework>().on(if work_key.is_empty() { &own_key } else { work_key });
     let is_saved = use_is_saved::<Homework>();
     let name = use_state(String::new);
     let begin_again = {
@@ -49,6 +52,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
                 address::redirect(&ClassPage::Assignment(parts.clone()).to_string());
             } else {
                 store::change(|homework: &mut Homework| homework.open(parts));
+                store::change(|tab: &mut TabState| tab.assignment.clone_from(parts));
             }
         },
     );
@@ -103,16 +107,19 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
 fn part(id: &str, lesson: Option<&Scenario>, work: &AssignmentWork, is_saved: bool) -> (bool, Html) {
     let (href, kind, state, is_done) = if let Some(lesson) = lesson {
         let all = lesson.questions().count();
-        let answered = lesson
-            .questions()
-            .filter_map(|(_, ask)| work.guess(id, &ask.name))
-            .count();
+        let guesses = Vec::from_iter(lesson.questions().filter_map(|(_, ask)| work.guess(id, &ask.name)));
+        // The teacher sees no answer where the student has asked for the solution.
+        let skipped = guesses.iter().filter(|guess| guess.answer == NamedAnswer::Pass).count();
+        let mut state = format!("{} of {all} answered", guesses.len() - skipped);
+        if skipped > 0 {
+            state += &format!(", {skipped} skipped");
+        }
         let kind = format!("Lesson, {} min", lesson.minutes());
         (
             PathId::Assignment.address_of(id, None),
             kind,
-            format!("{answered} of {all} answered"),
-            answered == all,
+            state,
+            guesses.len() == all,
         )
     } else {
         let file = work.design(id).unwrap_or_default();

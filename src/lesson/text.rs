@@ -314,7 +314,14 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
     // A step goes from its question through its clip to its result. The button skips to the next of these phases, and
     // only then leaves the step.
     let forward = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
-        let show = shown.on_intent.reform(|_| Intent::Answer(GivenAnswer::Pass));
+        let is_homework = shown.path == Some(PathId::Assignment) && !shown.is_file;
+        let on_intent = shown.on_intent.clone();
+        let show = Callback::from(move |_| {
+            // The second half of a double tap on Next lands on this button, and only a first answer counts.
+            if !is_homework || gloo::dialogs::confirm("Show the answer? You can then no longer guess.") {
+                on_intent.emit(Intent::Answer(GivenAnswer::Pass));
+            }
+        });
         button("strong", "show-me").on(show).text("Show me")
     } else if let Some(label) = shown.playback.awaited_button() {
         let play = shown.on_intent.reform(|_| Intent::PlayClip);

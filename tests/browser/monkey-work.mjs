@@ -31,6 +31,8 @@ export async function startWork({ newContext, base, pick, random, sleep }) {
 
   /** Opens an address from the start page, so that nothing of the previous one is left on the screen. */
   async function go(tab, hash) {
+    // A tab that is still reloading would reopen its editor on top of the start page.
+    await tab.locator("#loading").waitFor({ state: "detached" });
     await tab.goto(`${base}#`);
     await tab.locator("#own-lessons button").first().waitFor({ state: "attached" });
     await tab.goto(base + hash);

@@ -175,3 +175,46 @@ test("a flashcard keeps its ticks, and True or false leaves the chosen subject a
   await page.reload();
   await expect(subject).toHaveValue(chosen);
 });
+
+test("Show me asks before it costs a homework question, which then does not count as answered", async ({ page }) => {
+  await visit(page, ASSIGNMENT);
+  await visit(page, "./#v1;scenario=broker-dies;step=3;path=assignment");
+  await id(page, "show-me").click();
+  await expect(id(page, "question"), "the question was dismissed").toBeVisible();
+  page.once("dialog", (dialog) => dialog.accept());
+  await id(page, "show-me").click();
+  await link(page, "Your assignment").click();
+  await expect(states(page).first()).toHaveText("0 of 3 answered, 1 skipped");
+});
+
+test("Continue and the way back stay in the tab's assignment", async ({ page, context }) => {
+  await visit(page, ASSIGNMENT);
+  await guessInAssignment(page);
+  const other = await context.newPage();
+  await visit(other, "./#assignment;salting");
+  await expect(states(other)).toHaveText(["0 of 2 answered"]);
+  await other.close();
+  await visit(page);
+  await page.locator("#continue").click();
+  await link(page, "Your assignment").click();
+  await expect(states(page)).toHaveText(["1 of 3 answered", "no design"]);
+});
+
+test("after a reload, each tab has its own version of a draft", async ({ page, context }) => {
+  const other = await context.newPage();
+  const title = (tab) => field(tab, "Title of the lesson");
+  for (const [tab, text] of [
+    [page, "First"],
+    [other, "Second"],
+  ]) {
+    await visit(tab);
+    await press(tab, "Write a lesson");
+    await title(tab).fill(text);
+  }
+  await title(page).fill("First, changed");
+  await other.reload();
+  await expect(title(other)).toHaveValue("Second");
+  await page.reload();
+  await expect(title(page)).toHaveValue("First, changed");
+  await other.close();
+});

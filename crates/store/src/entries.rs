@@ -54,6 +54,10 @@ pub struct TabState {
     pub proof: Option<OpenedProof>,
     /// Whether the lesson editor is open.
     pub is_editing: bool,
+    /// The key of the draft that the editor has had open last. Empty for none.
+    pub draft: String,
+    /// The key of the assignment that the tab has opened last. Empty for none.
+    pub assignment: String,
     /// The token that gives full access to the server of a live page.
     pub live_token: Option<String>,
 }

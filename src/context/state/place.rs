@@ -232,8 +232,9 @@ impl PageState {
     /// Makes *Continue* lead to the open step, or to the next lesson after a finished one.
     fn save_position(&self, position: LessonPosition) {
         let scenario = self.scenario();
-        // Any other learning path leads back to its own page, and so would have no next lesson to continue with.
-        let path = self.layout.path.filter(|path| *path == PathId::Interview);
+        // Any other path is a short visit from its own page. Without its path, a guess would not count as homework.
+        let is_kept = |path: &PathId| matches!(path, PathId::Interview | PathId::Assignment);
+        let path = self.layout.path.filter(is_kept);
         let next = match position {
             LessonPosition::Step(step) => {
                 let today = Revision::step_today(&scenario.id, scenario.revision, step + 1);
@@ -247,7 +248,12 @@ impl PageState {
             }
             LessonPosition::Finished => {
                 store::change(|finished: &mut FinishedLessons| finished.insert(&scenario.id));
-                next_after(&scenario.id, path).map(|next| ContinueLink {
+                let next = if self.is_homework() {
+                    None
+                } else {
+                    next_after(&scenario.id, path)
+                };
+                next.map(|next| ContinueLink {
                     link: next.address,
                     text: next.question.to_owned(),
                 })

@@ -7,16 +7,20 @@ use crate::store;
 use partitura_engine::setup::Setting;
 use partitura_lesson::{Draft, Drafts, EMPTY, FieldPath, StoredDraft};
 use partitura_run::free_mode::FREE_RATE;
+use partitura_store::TabState;
 use wasm_bindgen::JsCast;
 use web_sys::js_sys::Math;
 use web_sys::{File, HtmlElement};
 use yew::platform::spawn_local;
 
-/// Continues the newest draft, or starts a lesson.
+/// Continues this tab's draft, or else the newest one, or starts a lesson.
 pub fn open(context: &RunContext) {
     let editor = EditorHandle::new(context);
-    match store::read::<Drafts>().all().into_iter().next() {
-        Some(newest) => editor.open_stored(newest),
+    let drafts = store::read::<Drafts>().all();
+    let key = store::read::<TabState>().draft;
+    let index = drafts.iter().position(|stored| stored.key() == key).unwrap_or(0);
+    match drafts.into_iter().nth(index) {
+        Some(stored) => editor.open_stored(stored),
         None => editor.start_new(),
     }
 }

@@ -4,6 +4,7 @@ use super::metric::StepChanges;
 use crate::store;
 use partitura_lesson::{Draft, DraftMistake, Drafts, FieldPath, StoredDraft};
 use partitura_run::Plan;
+use partitura_store::TabState;
 use std::collections::BTreeSet;
 use yewdux::{Context, Store};
 
@@ -83,6 +84,7 @@ impl EditorState {
     fn after_edit(&mut self) {
         let Some(open) = &mut self.open else { return };
         store::change(|drafts: &mut Drafts| drafts.keep(open));
+        store::change(|tab: &mut TabState| open.key().clone_into(&mut tab.draft));
 
         // A list of mistakes gets shorter while the author works through it. Any other message ends with the edit.
         let lists_mistakes = matches!(self.message, Message::Mistakes { .. });
