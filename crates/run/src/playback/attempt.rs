@@ -286,7 +286,7 @@ mod tests {
                 let Some(ask) = step.ask.as_ref().filter(|ask| ask.has_actions()) else {
                     continue;
                 };
-                let link = format!("v1;scenario={};step={number}", lesson.id);
+                let link = partitura_lesson::lesson_address(&lesson.id, Some(number));
                 let [mut watched, mut skipped] = [open(&link), open(&link)];
                 for index in 0..ask.choices().len() {
                     answer(&mut watched, GivenAnswer::Choice(index));
