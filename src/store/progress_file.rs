@@ -1,8 +1,8 @@
 //! Saves the user's work and progress as a file, and loads them from one.
 
-use super::{LOCAL, notify};
+use super::{LOCAL, change};
 use crate::browser::save;
-use partitura_store::{ProgressFile, Store};
+use partitura_store::{ProgressFile, Store, TabState};
 
 const QUESTION: &str =
     "Replace the homework and the progress in this browser with those of the file? Your drafts stay.";
@@ -22,6 +22,7 @@ pub fn load_progress(text: &str) -> Result<bool, String> {
         return Ok(false);
     }
     LOCAL.with_borrow_mut(|store| loaded.load_into(store));
-    notify();
+    // The file may not have the assignment that this tab has opened.
+    change(|tab: &mut TabState| tab.assignment.clear());
     Ok(true)
 }

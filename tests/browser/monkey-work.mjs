@@ -56,6 +56,8 @@ export async function startWork({ newContext, base, pick, random, sleep }) {
     LESSONS.map(async (id) => {
       const reader = await openTab();
       await go(reader, assignment);
+      // The assignment must be stored before anything fills the storage.
+      await reader.locator("#app .path-lessons").waitFor();
       const file = await reader.evaluate((id) => partitura.file(`scenarios/${id}.toml`), id);
       await reader.close();
       return file;

@@ -218,3 +218,11 @@ test("after a reload, each tab has its own version of a draft", async ({ page, c
   await expect(title(page)).toHaveValue("First, changed");
   await other.close();
 });
+
+test("a guess on the path of an assignment that this browser does not have survives a reload", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=3;path=assignment");
+  await id(page, "answer-1").click();
+  await page.reload();
+  await id(page, "finish-clip").click();
+  await expect(id(page, "verdict")).toContainText("They fail");
+});

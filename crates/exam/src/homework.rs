@@ -133,6 +133,12 @@ impl Homework {
         }
     }
 
+    /// Whether any assignment includes the lesson or challenge `id`.
+    #[must_use]
+    pub fn includes(&self, id: &str) -> bool {
+        self.latest(Some(id)).is_some()
+    }
+
     /// Returns the first answer to a lesson's question, in the latest assignment with that lesson.
     #[must_use]
     pub fn first_answer(&self, lesson: &str, question: &str) -> Option<&NamedAnswer> {

@@ -115,15 +115,19 @@ impl PageState {
 
     fn saved_guesses(&self) -> Vec<Guess> {
         let saved: SavedGuesses = store::read();
-        let homework = self.is_homework().then(store::read::<Homework>);
+        let homework: Homework = store::read();
         let name = self.saved_name();
+        // A link that a classmate has copied names the path, but this browser may not have the assignment.
+        let is_assigned = self.is_homework() && homework.includes(&name);
         let restore = |step: usize, ask: &Ask| {
             let guess = saved.get(&name, &ask.name).cloned().unwrap_or_default();
             // An assignment counts its own first answers, whatever was guessed outside it.
-            let answer = match &homework {
-                Some(homework) => homework.first_answer(&name, &ask.name)?,
-                None if self.asks_again(step, &guess) => return None,
-                None => guess.answer.as_ref()?,
+            let answer = if is_assigned {
+                homework.first_answer(&name, &ask.name)?
+            } else if self.asks_again(step, &guess) {
+                return None;
+            } else {
+                guess.answer.as_ref()?
             };
             let mut tried = Vec::new();
             for choice in guess.tried.iter().filter(|_| guess.answer.as_ref() == Some(answer)) {
