@@ -8,7 +8,7 @@ use partitura_format::listed;
 use partitura_store::{Entry, StoreStatus};
 use yew::prelude::*;
 
-/// Returns the title and the advice for a status, or `None` if all is well.
+/// Returns the title and the advice for a status, or `None` if there is nothing to report.
 fn message(status: &StoreStatus) -> Option<(String, String)> {
     if !status.unsaved.is_empty() {
         let cause = match status.is_outdated {

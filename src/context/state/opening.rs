@@ -55,7 +55,7 @@ impl PageState {
         let is_summary = opened.link_state.is_summary;
         page.go_to(opened.link_state);
         page.restore_place(is_summary);
-        // The reader goes on with an answered step, so the address must follow its clip.
+        // The reader continues an answered step, so the address must follow its clip.
         page.is_touched = is_reloaded() && page.playback.guess().is_some_and(Guess::is_given_by_user);
         (page, opened.problems)
     }

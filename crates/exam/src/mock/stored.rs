@@ -9,9 +9,9 @@ const VERSION: u64 = 1;
 /// Why the link to a report cannot be read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReportLinkError {
-    /// It is cut off or changed.
+    /// The link is cut off or changed.
     Damaged,
-    /// A later release has written it.
+    /// A later release has written the link.
     Newer,
 }
 
