@@ -34,9 +34,10 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
     let name = use_state(String::new);
     let begin_again = {
         let name = name.setter();
+        let key = work.assignment.clone();
         Callback::from(move |_| {
             if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
-                store::change(Homework::begin_again);
+                store::change(|homework: &mut Homework| homework.begin_again(&key));
                 name.set(String::new());
             }
         })

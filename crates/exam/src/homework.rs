@@ -110,9 +110,9 @@ impl Homework {
         }
     }
 
-    /// Forgets the work on the latest assignment, for the next student at this browser.
-    pub fn begin_again(&mut self) {
-        if let Some(work) = self.latest_mut(None) {
+    /// Forgets the work on an assignment, for the next student at this browser.
+    pub fn begin_again(&mut self, assignment: &str) {
+        if let Some(work) = self.0.get_mut(assignment) {
             work.guesses.clear();
             work.designs.clear();
         }

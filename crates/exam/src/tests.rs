@@ -307,3 +307,15 @@ fn practice_begins_with_the_common_questions_and_each_answer_has_three_points() 
         );
     }
 }
+
+#[test]
+fn another_student_leaves_the_assignment_of_another_tab_alone() {
+    let mut homework = Homework::default();
+    for challenge in ["payments", "comments"] {
+        homework.open(challenge);
+        homework.note_design(challenge, "x".to_owned());
+    }
+    homework.begin_again("payments");
+    assert_eq!(homework.on("payments").design("payments"), None);
+    assert_eq!(homework.on("comments").design("comments"), Some("x"));
+}
