@@ -9,6 +9,7 @@ use partitura_judge::Replay;
 use partitura_lesson::practice::PathId;
 use partitura_run::Plan;
 use partitura_run::link::Link;
+use partitura_store::TabState;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -68,7 +69,10 @@ pub fn use_design_saving() {
         let file = design.scenario.write_design(&setup);
         match page.layout.path {
             Some(PathId::Mock) => note_on_board(&context, |interview| interview.design = file),
-            _ => store::change(|homework: &mut Homework| homework.note_design(&design.scenario.id, file)),
+            _ => {
+                let shown = store::read::<TabState>().assignment;
+                store::change(|homework: &mut Homework| homework.note_design(&shown, &design.scenario.id, file));
+            }
         }
     });
 }

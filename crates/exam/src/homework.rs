@@ -94,9 +94,11 @@ impl Homework {
         candidates.max_by_key(|work| work.opened)
     }
 
-    fn latest_mut(&mut self, part: Option<&str>) -> Option<&mut AssignmentWork> {
-        let key = self.latest(part)?.assignment.clone();
-        self.0.get_mut(&key)
+    /// Returns the work that a tab means by the lesson or challenge `part`: that on the assignment which the tab has
+    /// `shown`, if it includes the part. Otherwise it is the latest work with that part.
+    fn for_part(&self, shown: &str, part: &str) -> Option<&AssignmentWork> {
+        let work = self.0.get(shown).filter(|work| work.has_part(part));
+        work.or_else(|| self.latest(Some(part)))
     }
 
     /// Makes that assignment the latest one.
@@ -139,15 +141,16 @@ impl Homework {
         self.latest(Some(id)).is_some()
     }
 
-    /// Returns the first answer to a lesson's question, in the latest assignment with that lesson.
+    /// Returns the first answer to a lesson's question, for a tab that has last `shown` that assignment.
     #[must_use]
-    pub fn first_answer(&self, lesson: &str, question: &str) -> Option<&NamedAnswer> {
-        Some(&self.latest(Some(lesson))?.guess(lesson, question)?.answer)
+    pub fn first_answer(&self, shown: &str, lesson: &str, question: &str) -> Option<&NamedAnswer> {
+        Some(&self.for_part(shown, lesson)?.guess(lesson, question)?.answer)
     }
 
-    /// Stores `file` as the design for `challenge`, in the latest assignment that includes the challenge.
-    pub fn note_design(&mut self, challenge: &str, file: String) {
-        if let Some(work) = self.latest_mut(Some(challenge)) {
+    /// Stores `file` as the design for `challenge`, for a tab that has last `shown` that assignment.
+    pub fn note_design(&mut self, shown: &str, challenge: &str, file: String) {
+        let key = self.for_part(shown, challenge).map(|work| work.assignment.clone());
+        if let Some(work) = key.and_then(|key| self.0.get_mut(&key)) {
             work.designs.insert(challenge.to_owned(), file);
         }
     }

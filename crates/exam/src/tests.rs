@@ -12,7 +12,7 @@ fn link(name: &str, guesses: &[GivenAnswer], design: &str) -> String {
     homework.open("poison-record,payments");
     let lesson = Scenario::built_in("poison-record").unwrap();
     guesses.iter().for_each(|given| homework.note_guess(&lesson, 1, *given));
-    homework.note_design("payments", design.to_owned());
+    homework.note_design("", "payments", design.to_owned());
     format!(
         "https://example.org/{}",
         StudentSubmission::new(name, homework.on("")).unwrap().fragment()
@@ -100,7 +100,7 @@ fn a_hand_in_from_a_newer_version_is_marked_as_far_as_it_is_known() {
 
 fn first_answer(homework: &Homework, lesson: &Scenario, step: usize) -> Option<GivenAnswer> {
     let ask = lesson.steps[step].ask.as_ref()?;
-    GivenAnswer::from_named(homework.first_answer(&lesson.id, &ask.name)?, ask)
+    GivenAnswer::from_named(homework.first_answer("", &lesson.id, &ask.name)?, ask)
 }
 
 #[test]
@@ -313,9 +313,21 @@ fn another_student_leaves_the_assignment_of_another_tab_alone() {
     let mut homework = Homework::default();
     for challenge in ["payments", "comments"] {
         homework.open(challenge);
-        homework.note_design(challenge, "x".to_owned());
+        homework.note_design(challenge, challenge, "x".to_owned());
     }
     homework.begin_again("payments");
     assert_eq!(homework.on("payments").design("payments"), None);
     assert_eq!(homework.on("comments").design("comments"), Some("x"));
+}
+
+#[test]
+fn a_design_goes_to_the_assignment_of_its_own_tab() {
+    let mut homework = Homework::default();
+    homework.open("payments");
+    homework.open("payments,comments");
+    homework.note_design("payments", "payments", "first".to_owned());
+    homework.note_design("payments", "comments", "second".to_owned());
+    assert_eq!(homework.on("payments").design("payments"), Some("first"));
+    assert_eq!(homework.on("payments,comments").design("payments"), None);
+    assert_eq!(homework.on("payments,comments").design("comments"), Some("second"));
 }

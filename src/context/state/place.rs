@@ -9,7 +9,7 @@ use partitura_lesson::practice::{JudgedGuess, PathId, SavedGuess, SavedGuesses};
 use partitura_lesson::{Ask, NamedAnswer, Revision, Scenario, lesson_address};
 use partitura_run::guess::{GivenAnswer, Guess};
 use partitura_scene::lesson::order::next_after;
-use partitura_store::{ContinueLink, FinishedLessons};
+use partitura_store::{ContinueLink, FinishedLessons, TabState};
 
 /// What is saved of a lesson. Only its changes are written, so a tab never undoes what another one has saved.
 #[derive(Default, PartialEq)]
@@ -116,6 +116,7 @@ impl PageState {
     fn saved_guesses(&self) -> Vec<Guess> {
         let saved: SavedGuesses = store::read();
         let homework: Homework = store::read();
+        let shown = store::read::<TabState>().assignment;
         let name = self.saved_name();
         // A link that a classmate has copied names the path, but this browser may not have the assignment.
         let is_assigned = self.is_homework() && homework.includes(&name);
@@ -123,7 +124,7 @@ impl PageState {
             let guess = saved.get(&name, &ask.name).cloned().unwrap_or_default();
             // An assignment counts its own first answers, whatever was guessed outside it.
             let answer = if is_assigned {
-                homework.first_answer(&name, &ask.name)?
+                homework.first_answer(&shown, &name, &ask.name)?
             } else if self.asks_again(step, &guess) {
                 return None;
             } else {

@@ -284,7 +284,7 @@ fn one_bad_guess_costs_no_other_homework() {
     let question = partitura_lesson::FirstQuestion::at("salting", 1).unwrap();
     let homework: Homework = tab.read();
     assert_eq!(
-        homework.first_answer("salting", question.name),
+        homework.first_answer("", "salting", question.name),
         question.choice(0).as_ref()
     );
     assert_eq!(
