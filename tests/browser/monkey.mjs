@@ -112,7 +112,8 @@ async function newContext([width, height], hasRealClock) {
   context.on("weberror", (error) => errors.push(error.error().message));
   context.on("console", (message) => message.type() === "error" && errors.push(message.text()));
   for (const name of ["lesson-tools", "workbench"]) await context.addInitScript(switchOn, name);
-  context.setDefaultTimeout(FROZEN_MS);
+  // Playwright gives up first, because its error names what it has waited for.
+  context.setDefaultTimeout(FROZEN_MS - 10_000);
   return context;
 }
 
@@ -391,7 +392,8 @@ async function guarded(work) {
   try {
     await work();
   } catch (error) {
-    await report(/frozen|Timeout/.test(error.message) ? "frozen" : "broken", error.message.split("\n")[0]);
+    const [what, ...callLog] = error.message.split("\n");
+    await report(/frozen|Timeout/.test(what) ? "frozen" : "broken", what, callLog.slice(0, 3).join(" "));
     return false;
   }
   return true;
