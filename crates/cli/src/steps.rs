@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::input::read_scenario;
 use crate::table;
-use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::observe::{BrokerView, ClusterView, GroupView, PartitionView};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::{Focus, ProcessState, World};
@@ -91,8 +91,8 @@ struct Partition {
     replicas: Vec<u32>,
     isr: Vec<u32>,
     /// The leader's log end; `None` if no leader is running.
-    log_end: Option<u64>,
-    high_watermark: Option<u64>,
+    log_end: Option<Offset>,
+    high_watermark: Option<Offset>,
 }
 
 #[derive(Debug, Serialize)]
@@ -120,9 +120,9 @@ struct Member {
 #[derive(Debug, Serialize)]
 struct Offsets {
     partition: u16,
-    current_offset: Option<u64>,
+    current_offset: Option<Offset>,
     /// The log end offset. `None` if the partition has no leader to report it.
-    log_end_offset: Option<u64>,
+    log_end_offset: Option<Offset>,
     lag: Option<u64>,
     /// The consumer that considers itself the owner of the partition.
     owner: Option<u8>,
@@ -324,6 +324,6 @@ impl Group {
     }
 }
 
-fn or_dash(number: Option<u64>) -> String {
+fn or_dash(number: Option<impl ToString>) -> String {
     number.map_or_else(|| "-".to_owned(), |number| number.to_string())
 }

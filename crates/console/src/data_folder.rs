@@ -3,7 +3,7 @@
 
 use crate::broker_names::BrokerNames;
 use crate::shell::pattern;
-use partitura_engine::base::{BrokerId, PartitionId};
+use partitura_engine::base::{BrokerId, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::sim::World;
 use regex_lite::Regex;
@@ -81,7 +81,7 @@ impl Location {
         static DATA: LazyLock<Regex> = LazyLock::new(|| pattern(r"/(data|(kafka|kraft)-[a-z-]*logs?)[-\d]*$"));
         let folder = self.absolute(path);
         if let Some((_, log)) = self.log(&folder, world) {
-            let files = |base: u64| ["index", "log", "timeindex"].map(|ending| format!("{base:020}.{ending}"));
+            let files = |base: Offset| ["index", "log", "timeindex"].map(|ending| format!("{base:020}.{ending}"));
             let names = log.segments().iter().flat_map(|segment| files(segment.base));
             return Some(names.chain([EPOCHS_FILE.to_owned()]).collect());
         }

@@ -11,7 +11,7 @@ fn committed(world: &World) -> u64 {
         .group
         .partitions
         .iter()
-        .map(|partition| partition.committed.unwrap())
+        .map(|partition| partition.committed.unwrap().0)
         .sum()
 }
 

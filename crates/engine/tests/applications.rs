@@ -4,7 +4,7 @@ use partitura_engine::apps::application::{
     ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays,
 };
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{MS, SECOND};
+use partitura_engine::base::{MS, Offset, SECOND};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, JourneyStepKind};
 use partitura_harness::TestSetup;
@@ -109,7 +109,7 @@ fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> TestSetup {
     setup.groups[0].downstream.poison = vec![Poison {
         what: PoisonTarget::Offset {
             partition: 0,
-            offset: 10,
+            offset: Offset(10),
         },
         crash: true,
     }];
@@ -174,7 +174,7 @@ fn auto_commit_happens_inside_poll_and_covers_the_records_of_earlier_polls() {
         Fact::OffsetCommitted { offset, .. } => Some(offset),
         _ => None,
     });
-    assert_eq!(committed.max(), Some(sent));
+    assert_eq!(committed.max(), Some(Offset(sent)));
 }
 
 #[test]
@@ -267,7 +267,9 @@ fn the_journey_of_a_dead_letter_is_complete() {
     let mut setup = two_keys(|app| app.policy = FailurePolicy::RetryTopics);
     setup.groups[0].downstream.poison = poison("bad", false);
     setup.commands.push((10 * SECOND, Command::Poison(Vec::new())));
-    setup.commands.push((11 * SECOND, Command::Redrive(Some((0, 0)))));
+    setup
+        .commands
+        .push((11 * SECOND, Command::Redrive(Some((0, Offset::ZERO)))));
     let mut world = setup.play(10 * SECOND);
     let letter = world.first().retries().dead_letters[0];
     assert_eq!((letter.headers.attempt, letter.headers.redrives), (3, 0));

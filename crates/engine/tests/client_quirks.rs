@@ -98,7 +98,12 @@ fn replay(recording: &Value) -> World {
 }
 
 fn ending(world: &World) -> Ending {
-    let committed = world.first().view().partitions.into_iter().map(|row| row.committed);
+    let committed = world
+        .first()
+        .view()
+        .partitions
+        .into_iter()
+        .map(|row| Some(row.committed?.0));
     Ending::new(
         metric(world, "effects"),
         metric(world, "redelivered") > 0,

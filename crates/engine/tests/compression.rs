@@ -1,6 +1,6 @@
 //! Compares the sizes of compressed batches with those of the Java client 4.4.0 (`tests/measured/compression.json`).
 
-use partitura_engine::base::SECOND;
+use partitura_engine::base::{Offset, SECOND};
 use partitura_engine::log::{Codec, Content};
 use partitura_harness::{TestSetup, metric};
 use serde_json::Value;
@@ -33,7 +33,7 @@ fn full_batches_begin_and_end_as_those_of_a_real_producer() {
             .settings(&[("compression.type", row[2].as_str().unwrap())])
             .play(3 * SECOND);
         let log = world.first().leader_of(0).unwrap().log().clone();
-        let first = &log.entries_from(0).next().unwrap().batch;
+        let first = &log.entries_from(Offset::ZERO).next().unwrap().batch;
         let each = metric(&world, "bytes_per_record");
         let played = [first.len().into(), first.size_bytes().into(), each as f64];
         for (played, measured) in played.into_iter().zip([&row[6][0][1], &row[6][0][2], &row[5]]) {

@@ -43,7 +43,7 @@ fn times_processed(world: &World) -> BTreeMap<(u16, u64), u32> {
     let mut times = BTreeMap::new();
     for event in world.trace().since(0) {
         if let Fact::RecordProcessed { partition, offset, .. } = event.fact {
-            *times.entry((partition.index, offset)).or_default() += 1;
+            *times.entry((partition.index, offset.0)).or_default() += 1;
         }
     }
     times

@@ -1,7 +1,7 @@
 //! Reading from a follower in the consumer's rack (KIP-392).
 
 use crate::fixtures::four_keys;
-use partitura_engine::base::{Micros, SECOND};
+use partitura_engine::base::{Micros, Offset, SECOND};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use partitura_harness::{TestSetup, act, act_at, metric, partition_metric};
@@ -93,7 +93,13 @@ fn an_offset_that_the_follower_lacks_is_read_from_the_leader_without_a_reset() {
     act_at(&mut world, 14 * SECOND, "seek:c1:0:150");
     assert_eq!(metric_at(&mut world, 16 * SECOND, "read_replica"), 2);
     let mut events = world.trace().since(0);
-    assert!(events.any(|event| matches!(event.fact, Fact::RecordProcessed { offset: 150, .. })));
+    assert!(events.any(|event| matches!(
+        event.fact,
+        Fact::RecordProcessed {
+            offset: Offset(150),
+            ..
+        }
+    )));
 }
 
 #[test]

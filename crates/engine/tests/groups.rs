@@ -40,7 +40,7 @@ fn committed(world: &World, name: &str) -> Vec<u64> {
     let partitions = group(world, name).partitions;
     partitions
         .iter()
-        .map(|partition| partition.committed.unwrap_or(0))
+        .map(|partition| partition.committed.map_or(0, |offset| offset.0))
         .collect()
 }
 
@@ -215,7 +215,7 @@ fn an_empty_group_can_be_reset_to_the_beginning_to_an_offset_and_to_a_time() {
     let ends: Vec<u64> = group(&reset("heal"), "readers")
         .partitions
         .iter()
-        .filter_map(|partition| partition.end)
+        .filter_map(|partition| Some(partition.end?.0))
         .collect();
     assert_eq!(committed(&reset("reset-offsets:readers:earliest"), "readers"), [0; 4]);
     assert_eq!(committed(&reset("reset-offsets:readers:latest"), "readers"), ends);

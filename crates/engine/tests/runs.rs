@@ -1,7 +1,7 @@
 //! Complete runs, and properties that hold with any settings.
 
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, ListedEvent, Rate, ZipfExponent};
-use partitura_engine::base::{NodeId, SECOND};
+use partitura_engine::base::{NodeId, Offset, SECOND};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, readable};
@@ -213,7 +213,9 @@ fn assert_consistent(view: &ClusterView) {
         }
     }
     for owned in view.consumers.iter().flat_map(|consumer| &consumer.owned) {
-        let high_watermark = leaders.get(&owned.partition).map_or(0, |leader| leader.high_watermark);
+        let high_watermark = leaders
+            .get(&owned.partition)
+            .map_or(Offset::ZERO, |leader| leader.high_watermark);
         assert!(owned.processed <= high_watermark, "read beyond the high watermark");
     }
     let owners: Vec<u16> = view

@@ -1,7 +1,7 @@
 //! Share groups (KIP-932) in complete runs: several consumers per partition, acquisition locks,
 //! and the outcome of each record.
 
-use partitura_engine::base::{NodeId, SECOND};
+use partitura_engine::base::{NodeId, Offset, SECOND};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, ShareStep};
 use partitura_harness::{TestSetup, act, drain, metric};
@@ -44,7 +44,10 @@ fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
     assert_eq!(workers(&world).len(), 3, "more consumers than partitions are of use");
     let group = &world.first().share_groups()[0];
     assert!(group.members.iter().all(|member| member.partitions == [0]), "{group:?}");
-    assert_eq!((group.partitions[0].start, group.partitions[0].end), (sent, sent));
+    assert_eq!(
+        (group.partitions[0].start, group.partitions[0].end),
+        (Offset(sent), Offset(sent))
+    );
 }
 
 /// With Kafka's default, a share group does not receive records from before its start.
@@ -229,7 +232,7 @@ fn a_new_leader_knows_which_records_are_finished() {
         .replicas
         .iter()
         .filter(|replica| replica.is_leader)
-        .map(|r| r.high_watermark)
+        .map(|r| r.high_watermark.0)
         .sum();
     assert_eq!(metric(&world, "share_lag"), 0, "of {stored}");
     assert_eq!(metric(&world, "share_members"), 3);

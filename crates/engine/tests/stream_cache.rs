@@ -13,7 +13,12 @@ fn changelog_length(emit: &str, cache_bytes: &str) -> u64 {
         .play(20 * SECOND);
     let (topic, _) = world.metadata().topic("counter-store-changelog").unwrap();
     let (partition, state) = world.metadata().partitions_of(topic).next().unwrap();
-    world.replica_at(state.leader.unwrap(), partition).unwrap().log().end()
+    world
+        .replica_at(state.leader.unwrap(), partition)
+        .unwrap()
+        .log()
+        .end()
+        .0
 }
 
 #[test]

@@ -104,7 +104,7 @@ fn only_deleting_records_frees_the_disk_while_the_store_refuses() {
     let actions = [(0, "store:no-writes"), (10 * SECOND, "delete-records:0:40")];
     let at = |until| log_at(&tiered().set("retention.ms=3000").actions(&actions).play(until), 1).segments()[0].base;
     assert_eq!(at(9_900 * MS), 0);
-    assert!((35..=40).contains(&at(12 * SECOND)));
+    assert!((35..=40).contains(&at(12 * SECOND).0));
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn a_restore_begins_again_with_an_empty_store() {
     let in_log: u64 = world
         .first()
         .leaders_or_longest()
-        .map(|replica| replica.log().end())
+        .map(|replica| replica.log().end().0)
         .sum();
     assert!(metric(&world, "restored") > in_log, "it has read records that are lost");
     assert_eq!(metric(&world, "counted"), in_log);

@@ -1,7 +1,7 @@
 //! Workers behind one consumer: what they make faster, what they keep in order, and what a crash costs.
 
 use crate::fixtures::one_partition;
-use partitura_engine::base::{Micros, SECOND};
+use partitura_engine::base::{Micros, Offset, SECOND};
 use partitura_harness::{TestSetup, metric, metrics};
 
 /// One consumer with eight workers. Its partition gets 40 records a second of 100 ms each, until 40 s.
@@ -86,7 +86,7 @@ fn a_record_that_always_fails_holds_the_commit_and_its_key() {
         let world = eight_workers()
             .settings(&[("poison", "offset:0:100"), ("worker.order", order)])
             .play(60 * SECOND);
-        assert_eq!(world.first().view().partitions[0].committed, Some(100));
+        assert_eq!(world.first().view().partitions[0].committed, Some(Offset(100)));
         let [sent, processed, unprocessed] = metrics(&world, ["sent", "processed", "unprocessed"]);
         assert_eq!(processed + unprocessed, sent);
         unprocessed

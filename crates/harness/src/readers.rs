@@ -1,5 +1,6 @@
 //! Reads the results of a run.
 
+use partitura_engine::base::Offset;
 use partitura_engine::log::Timestamp;
 use partitura_engine::observe::Metric;
 use partitura_engine::sim::{Focus, World};
@@ -80,7 +81,7 @@ pub fn committed(world: &World, topic: &str) -> Vec<StoredRecord> {
     let mut stored = Vec::new();
     for (partition, replica) in topic.indexed_leaders_or_longest() {
         let log = replica.log();
-        let entries = log.entries_between(0, log.last_stable(replica.high_watermark()));
+        let entries = log.entries_between(Offset::ZERO, log.last_stable(replica.high_watermark()));
         for entry in entries.filter(|entry| !log.is_aborted(entry)) {
             for (index, record) in entry.batch.records().iter().enumerate() {
                 stored.push(StoredRecord {

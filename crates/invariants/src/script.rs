@@ -252,7 +252,7 @@ impl Script {
             }
             AdminCall::DeleteRecords => {
                 let (topic, partition) = resource.rsplit_once('-')?;
-                let deletion = (at, partition.parse().ok()?, fields.number("offset")?);
+                let deletion = (at, partition.parse().ok()?, Offset(fields.number("offset")?));
                 self.topics.get_mut(topic)?.deletions.push(deletion);
             }
             _ => {}

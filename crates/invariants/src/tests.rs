@@ -106,7 +106,7 @@ impl TestCluster {
 
     /// A replica's batches.
     pub(crate) fn batches(&mut self, broker: BrokerId) -> Vec<LogEntry> {
-        self.replica(broker).log.entries_from(0).cloned().collect()
+        self.replica(broker).log.entries_from(Offset::ZERO).cloned().collect()
     }
 
     /// The first record of the partition.

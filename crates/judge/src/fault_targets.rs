@@ -177,7 +177,7 @@ fn inside_commit(command: Command, world: &World) -> Command {
 fn next_record(world: &World, topic: TopicIndex) -> (u16, Offset) {
     let ends = |world: &World| {
         let topic = world.on_topic(topic);
-        let end = |index| topic.leader_of(index).map_or(0, |leader| leader.log().end());
+        let end = |index| topic.leader_of(index).map_or(Offset::ZERO, |leader| leader.log().end());
         Vec::from_iter((0..topic.partition_count()).map(end))
     };
     let current_ends = ends(world);
@@ -187,14 +187,18 @@ fn next_record(world: &World, topic: TopicIndex) -> (u16, Offset) {
     }
 
     let partitions = (0..).zip(current_ends).zip(ends(&ahead));
-    let busiest = partitions.max_by_key(|((_, end), later_end)| later_end.saturating_sub(*end));
-    busiest.map_or((0, 0), |((partition, end), _)| (partition, end))
+    let busiest = partitions.max_by_key(|((_, end), later_end)| later_end.since(*end));
+    busiest.map_or((0, Offset::ZERO), |((partition, end), _)| (partition, end))
 }
 
 /// The partition of a topic with the most records.
 fn busiest_partition(world: &World, topic: TopicIndex) -> Option<PartitionView> {
     let topic = world.on_topic(topic);
-    let records = |row: &PartitionView| topic.leader_of(row.index).map_or(0, |leader| leader.log().end());
+    let records = |row: &PartitionView| {
+        topic
+            .leader_of(row.index)
+            .map_or(Offset::ZERO, |leader| leader.log().end())
+    };
     topic.view().partitions.into_iter().max_by_key(records)
 }
 

@@ -5,7 +5,7 @@ use super::delivery_path::{DeliveryPath, the_group};
 use super::hint::{Cause, Hint};
 use partitura_engine::apps::application::{CommitStrategy, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{BrokerId, GroupIndex, KeyId, Micros, TopicIndex};
+use partitura_engine::base::{BrokerId, GroupIndex, KeyId, Micros, Offset, TopicIndex};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
@@ -72,7 +72,11 @@ impl OverloadTracker {
     /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
         // A partition that has lost its leader still has its records.
-        let end = |index| focus.leader_or_longest(index).map_or(0, |replica| replica.log().end());
+        let end = |index| {
+            focus
+                .leader_or_longest(index)
+                .map_or(0, |replica| replica.log().end().0)
+        };
         let now = focus.now();
         let ends = (0..focus.topic().partitions).map(end);
         let first = self.first_ends.entry(focus.topic);
@@ -148,7 +152,7 @@ fn stored_records(world: &World) -> StoredRecords {
             let topic = world.names().topics.get(usize::from(partition.topic.0));
             let topic = topic.map_or("", |topic| &**topic);
             let topic = if is_internal_topic(topic) { COMMITS } else { topic };
-            *stored.entry((broker.id(), topic.to_owned())).or_default() += replica.log().end();
+            *stored.entry((broker.id(), topic.to_owned())).or_default() += replica.log().end().0;
         }
     }
     stored
@@ -242,8 +246,13 @@ fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> O
 /// one subject, and for more than a sentence can list.
 fn shared_by(path: &DeliveryPath, focus: Focus, partition: u16) -> String {
     const SAMPLE: u64 = 200;
-    let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
-    let records = (end.saturating_sub(SAMPLE)..end).filter_map(|offset| focus.record_at(partition, offset));
+    let end = focus
+        .leader_of(partition)
+        .map_or(Offset::ZERO, |leader| leader.log().end());
+    let records = end
+        .saturating_sub(SAMPLE)
+        .until(end)
+        .filter_map(|offset| focus.record_at(partition, offset));
     let mut keys: Vec<KeyId> = records.filter_map(|record| record.key).collect();
     sort(&mut keys);
     keys.dedup();

@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::application::{Poison, PoisonTarget, RetryDelays};
 use partitura_engine::apps::workload::Rate;
-use partitura_engine::base::{NodeId, SECOND};
+use partitura_engine::base::{NodeId, Offset, SECOND};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 use partitura_engine::sim::{Command, World};
@@ -47,7 +47,10 @@ fn exercise(design: &Setup) -> Setup {
         if application.has_dead_letters() || !application.stream.dead_letter_topic.is_empty() {
             // One of two offsets in a row may be the marker of a transaction.
             let poison = [2, 3].map(|offset| Poison {
-                what: PoisonTarget::Offset { partition: 0, offset },
+                what: PoisonTarget::Offset {
+                    partition: 0,
+                    offset: Offset(offset),
+                },
                 crash: false,
             });
             faults.push((0, Command::Poison(poison.into())));
@@ -78,7 +81,7 @@ fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
         Some(world.broker_of(image.leader(partition)?)?.replica(partition)?.log.end())
     };
     let mut topics = image.topics.values().map(|topic| &*topic.name);
-    if let Some(name) = topics.find(|name| !is_internal_topic(name) && end_of(name) == Some(0)) {
+    if let Some(name) = topics.find(|name| !is_internal_topic(name) && end_of(name) == Some(Offset::ZERO)) {
         return Some(format!("{name} has got no record"));
     }
     for number in (1..=u8::MAX).take(world.consumer_count()) {

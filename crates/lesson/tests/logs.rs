@@ -1,7 +1,7 @@
 //! Retention, compaction and compression in whole runs. The engine's vectors and recordings compare them with Kafka.
 
 use crate::fixtures::scenario;
-use partitura_engine::base::{MS, SECOND};
+use partitura_engine::base::{MS, Offset, SECOND};
 use partitura_engine::sim::World;
 use partitura_harness::{act, metric, metrics};
 
@@ -28,10 +28,10 @@ fn assert_commits_survive_failover(mut world: World) {
     let coordinator = world.metadata().leader(topic.partition_at(0)).unwrap();
     let log = world.replica_at(coordinator, topic.partition_at(0)).unwrap().log();
     let kept = log
-        .entries_from(0)
+        .entries_from(Offset::ZERO)
         .map(|entry| u64::from(entry.batch.len()))
         .sum::<u64>();
-    assert!(kept * 3 < log.end(), "{kept} of {} records are left", log.end());
+    assert!(kept * 3 < log.end().0, "{kept} of {} records are left", log.end());
     let committed = |world: &World| {
         world
             .first()

@@ -3,6 +3,7 @@
 use crate::Run;
 use partitura_engine::base::{Micros, Offset, grown};
 use partitura_lesson::Step;
+use smart_default::SmartDefault;
 
 /// The number of moments at which a clip is looked at.
 const SAMPLES: u64 = 24;
@@ -16,10 +17,11 @@ pub struct LogLoad {
     pub per_s: f64,
 }
 
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, SmartDefault)]
 struct PartitionLoad {
     /// The log end offset at the first look, and at the last.
     first_end: Option<Offset>,
+    #[default(Offset::ZERO)]
     last_end: Offset,
     /// The most records that the shown group has not processed, and that lie between the last record of a running
     /// replica and the end of the log.
@@ -37,10 +39,10 @@ pub struct ClipLoad {
 
 impl ClipLoad {
     fn of(&self, partition: &PartitionLoad, backlog: u64) -> LogLoad {
-        let records = partition.last_end.saturating_sub(partition.first_end.unwrap_or(0));
+        let records = partition.last_end.since(partition.first_end.unwrap_or(Offset::ZERO));
         LogLoad {
             backlog,
-            per_s: records as f64 * 1e6 / self.viewing_us.max(1) as f64,
+            per_s: records.offsets() as f64 * 1e6 / self.viewing_us.max(1) as f64,
         }
     }
 
@@ -115,13 +117,13 @@ impl Forecast {
                     .clone()
                     .filter(|replica| run.focus().is_running(replica.broker.into()));
                 let load = grown(&mut self.load.partitions, partition.index.into());
-                load.last_end = replicas.map(|replica| replica.log_end).max().unwrap_or(0);
+                load.last_end = replicas.map(|replica| replica.log_end).max().unwrap_or(Offset::ZERO);
                 load.first_end.get_or_insert(load.last_end);
                 load.lag = load.lag.max(partition.unprocessed);
                 // A replica that is down is left out. If none runs, none lags.
                 let shortest = running.map(|replica| replica.log_end).min().unwrap_or(load.last_end);
                 // The 1 is for the shortest replica's last record, which must stay visible, too.
-                load.replica_lag = load.replica_lag.max(load.last_end - shortest + 1);
+                load.replica_lag = load.replica_lag.max((load.last_end - shortest).offsets() + 1);
             }
         }
         self.run = None;

@@ -3,10 +3,12 @@
 use partitura_engine::base::{BrokerId, NodeId, Offset};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
+use smart_default::SmartDefault;
 
 /// The leader's high watermark of one partition. It goes back when committed records are lost.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 pub(crate) struct HighWatermark {
+    #[default(Offset::ZERO)]
     pub(crate) offset: Offset,
     /// The last broker that became the leader; `None` if that was before the first event seen.
     leader: Option<NodeId>,

@@ -5,6 +5,7 @@ use crate::high_watermark::HighWatermark;
 use partitura_engine::base::{KeyId, Offset, TopicId, grown};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, PositionWhy};
+use smart_default::SmartDefault;
 
 /// High watermarks and committed offsets of one topic, by partition.
 #[derive(Debug, Clone, Default)]
@@ -13,12 +14,14 @@ pub struct Lag {
     total: u64,
 }
 
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct PartitionLag {
     high_watermark: HighWatermark,
     committed: Option<Offset>,
+    #[default(Offset::ZERO)]
     log_start: Offset,
     /// Where `auto.offset.reset` has last put the group.
+    #[default(Offset::ZERO)]
     reset_to: Offset,
 }
 
@@ -26,7 +29,7 @@ impl PartitionLag {
     /// Counts from the same offset as [`Focus::lag_start`].
     fn records(&self) -> u64 {
         let start = self.committed.unwrap_or(self.reset_to.max(self.log_start));
-        self.high_watermark.offset.saturating_sub(start)
+        self.high_watermark.offset.since(start).offsets()
     }
 }
 
@@ -134,36 +137,36 @@ mod tests {
         };
         assert!(absorb(Fact::HighWatermarkMoved {
             partition: partition(3, 1),
-            to: 10
+            to: Offset(10)
         }));
         assert!(
             absorb(Fact::HighWatermarkMoved {
                 partition: partition(3, 1),
-                to: 8
+                to: Offset(8)
             }),
             "a follower knows less"
         );
         assert!(absorb(Fact::OffsetCommitted {
             group: shown,
             partition: partition(3, 1),
-            offset: 4
+            offset: Offset(4)
         }));
         assert!(
             !absorb(Fact::HighWatermarkMoved {
                 partition: partition(0, 0),
-                to: 99
+                to: Offset(99)
             }),
             "of another topic"
         );
         assert!(absorb(Fact::HighWatermarkMoved {
             partition: partition(0, 1),
-            to: 1
+            to: Offset(1)
         }));
         assert!(
             !absorb(Fact::OffsetCommitted {
                 group: other,
                 partition: partition(3, 1),
-                offset: 1
+                offset: Offset(1)
             }),
             "of another group"
         );

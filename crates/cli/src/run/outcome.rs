@@ -125,7 +125,7 @@ impl BlockedByRetryWrite {
     fn all_in(group: Focus) -> Vec<Self> {
         let blocked = group.failed_retry_writes().into_iter().map(|(_, write)| Self {
             partition: group.names().partition(write.partition),
-            offset: write.offset,
+            offset: write.offset.0,
             to: group.topic_for(match write.to {
                 Destination::Tier(tier) => ConsumerRole::Retry(tier),
                 _ => ConsumerRole::DeadLetter,

@@ -3,7 +3,7 @@
 
 use super::differences::{first_difference, outcome};
 use crate::run::outcome::Outcome;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, Offset};
 use partitura_engine::sim::{Focus, World};
 use partitura_invariants::Storm;
 use partitura_invariants::storm::{StormOutcome, redeploy_all};
@@ -56,7 +56,7 @@ fn has_committed_all(group: Focus) -> bool {
         // Without a commit, only a consumer that is still at offset 0 has nothing to commit.
         owned.all(|owned| {
             let committed = coordinator.and_then(|group| group.committed(owned.partition));
-            committed.unwrap_or(0) == owned.processed
+            committed.unwrap_or(Offset::ZERO) == owned.processed
         })
     };
     // `ids` has the group itself, and the groups that read its retries and dead letters.

@@ -10,7 +10,7 @@ use crate::shell::{StringMap, advice, builtin};
 use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::Tool;
 use crate::{obsolete, tools};
-use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset};
+use partitura_engine::base::{BrokerId, ErrorCode, MetadataOffset, Micros};
 
 /// `default.api.timeout.ms` of the admin client.
 const TIMEOUT_US: Micros = 60_000_000;
@@ -43,7 +43,7 @@ enum State {
     /// The process has requested its changes, and waits until its broker has replayed the metadata log up to `offset`.
     Awaits {
         status: i32,
-        offset: Offset,
+        offset: MetadataOffset,
         refusals: u64,
     },
     Ended(i32),
@@ -259,7 +259,7 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
 /// Checks that a tool's changes are committed and known to its broker. Returns `Stop::Wait` until then, or the
 /// exception if a request was rejected. `offset` is the metadata offset and `refusals` the number of refused requests,
 /// both from just after the tool had acted.
-fn await_commit(call: &Call, offset: Offset, refusals: u64) -> Outcome {
+fn await_commit(call: &Call, offset: MetadataOffset, refusals: u64) -> Outcome {
     let world = call.world();
     if world.refused_requests() > refusals
         && let Some(last) = world.last_not_done()

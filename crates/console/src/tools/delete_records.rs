@@ -115,7 +115,7 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
     let before = match offset {
         -1 => leader.high_watermark(),
         ..0 => return Ok(Err(ErrorCode::OffsetOutOfRange)),
-        _ => offset.cast_unsigned(),
+        _ => Offset(offset.cast_unsigned()),
     };
     let mut fields = Fields::default();
     fields.set("offset", &before);

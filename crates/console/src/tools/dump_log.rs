@@ -6,6 +6,7 @@ use crate::call::Call;
 use crate::clock::START_MS;
 use crate::options::not_a_number;
 use crate::thrown::{JavaException, Outcome, Stop};
+use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry, Timestamp};
 use partitura_engine::server::broker::log_dir;
 use partitura_format::joined;
@@ -83,8 +84,8 @@ fn dump(call: &Call, path: &str) -> Outcome {
         // A `*` in place of the base offset stands for the first segment.
         "*" => replica
             .and_then(|(_, log)| log.segments().first())
-            .map_or(0, |first| first.base),
-        _ => name.parse().map_err(|_| not_a_number(name))?,
+            .map_or(Offset::ZERO, |first| first.base),
+        _ => name.parse().map(Offset).map_err(|_| not_a_number(name))?,
     };
     if extension == "log" {
         call.out(&format!("Log starting offset: {base_offset}"));
@@ -130,10 +131,10 @@ fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
         return call.out(&format!("{path} passed sanity check."));
     }
     let mut lines: Vec<String> = if is_time_index {
-        let line = |(time, offset): &(Timestamp, u64)| format!("timestamp: {} offset: {offset}", millis(*time));
+        let line = |(time, offset): &(Timestamp, Offset)| format!("timestamp: {} offset: {offset}", millis(*time));
         indexes.times.iter().map(line).collect()
     } else {
-        let line = |(offset, position): &(u64, u32)| format!("offset: {offset} position: {position}");
+        let line = |(offset, position): &(Offset, u32)| format!("offset: {offset} position: {position}");
         indexes.offsets.iter().map(line).collect()
     };
     // The index of the active segment is a file full of zeros, and the real tool reads the first of them as an entry.

@@ -72,7 +72,7 @@ fn describe(call: &Call, broker: BrokerId, topics: &str) -> Outcome<String> {
         let replica = running.replica(partition_id)?;
         let size = replica.log().bytes();
         // Kafka's definition (`ReplicaManager.getLogEndOffsetLag`), and not the lag behind the leader.
-        let lag = replica.high_watermark().saturating_sub(replica.log().end());
+        let lag = replica.high_watermark().since(replica.log().end());
         Some(format!(
             r#"{{"partition":"{partition}","size":{size},"offsetLag":{lag},"isFuture":false}}"#
         ))

@@ -8,7 +8,7 @@ use crate::job::Job;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{JavaException, Outcome, Stop};
-use partitura_engine::base::ProducerId;
+use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::wire::AdminApi;
@@ -274,7 +274,7 @@ fn abort(call: &mut Call) -> Outcome {
     let start = match start_offset {
         Some(start) => {
             // `open_from` is the first offset of a producer's open transaction.
-            let starts_there = |state: &ProducerState| state.open_from.map(u64::cast_signed) == Some(start);
+            let starts_there = |state: &ProducerState| state.open_from.map(Offset::signed) == Some(start);
             if !producers.iter().any(|(_, state)| starts_there(state)) {
                 return fail(&format!(
                     "Could not find any open transactions starting at offset {start} on partition {partition}"
@@ -311,7 +311,7 @@ fn start_by_producer(call: &Call, producers: &[(ProducerId, ProducerState)]) -> 
         && epoch == Some(state.epoch.into())
         && coordinator == Some(coordinator_epoch(state).max(0))
     {
-        return Ok(start.cast_signed());
+        return Ok(start.signed());
     }
     Err(Stop::Unsupported(
         "No open transaction here has this producer id and these epochs. Use the values that describe-producers shows."

@@ -12,8 +12,8 @@ pub type EventId = u64;
 /// A point in time or a time span, in microseconds of virtual time.
 pub type Micros = u64;
 
-/// Position of a record in a partition's log.
-pub type Offset = u64;
+/// A position in the controllers' metadata log, where each offset has exactly one record.
+pub type MetadataOffset = u64;
 
 /// The epoch of a partition's leader, which increases with each new leader. Requests with an older epoch are fenced
 /// (KIP-101, KIP-320).
@@ -21,7 +21,7 @@ pub type LeaderEpoch = u32;
 
 /// The epoch of a broker's registration: the offset of its record in the metadata log. A later registration makes an
 /// earlier one stale (KIP-903).
-pub type BrokerEpoch = Offset;
+pub type BrokerEpoch = MetadataOffset;
 
 /// The epoch of the controller quorum's leader, which increases with each new leader (KIP-595).
 pub type QuorumEpoch = u32;

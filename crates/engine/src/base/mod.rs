@@ -18,6 +18,7 @@ mod into_message;
 mod limits;
 pub mod murmur2;
 mod node_set;
+mod offset;
 mod partition_map;
 mod random;
 mod record_set;
@@ -36,7 +37,7 @@ pub use group::{Assignment, CONSUMER_PROTOCOL_TYPE, MemberId, OffsetAndMetadata,
 pub(crate) use group::{InstanceId, MemberState};
 pub use grown::grown;
 pub use id::{
-    BrokerEpoch, BrokerId, BrokerSet, EventId, GroupId, LeaderEpoch, Micros, NodeId, Offset, PartitionId,
+    BrokerEpoch, BrokerId, BrokerSet, EventId, GroupId, LeaderEpoch, MetadataOffset, Micros, NodeId, PartitionId,
     ProducerEpoch, ProducerId, QuorumEpoch, TopicId,
 };
 pub(crate) use id::{BrokerList, Sequence};
@@ -46,6 +47,7 @@ pub(crate) use into_message::into_message;
 pub use limits::Limits;
 pub(crate) use limits::limits_settings;
 pub use node_set::NodeSet;
+pub use offset::{Offset, OffsetSpan};
 pub(crate) use partition_map::PartitionMap;
 pub use partitura_format::{MS, SECOND};
 pub use random::Random;

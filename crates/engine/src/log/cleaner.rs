@@ -93,7 +93,11 @@ impl Log {
     ) {
         // With nothing dirty, Kafka's offset map is empty, so the pass ends at offset 0, and so does the checkpoint.
         let has_dirty = cleanable.first_dirty < cleanable.first_uncleanable;
-        let end = if has_dirty { cleanable.first_uncleanable } else { 0 };
+        let end = if has_dirty {
+            cleanable.first_uncleanable
+        } else {
+            Offset::ZERO
+        };
         let mut pass = Pass {
             log: self,
             dictionary,

@@ -178,23 +178,23 @@ mod tests {
             // Offsets around the borders of chunks.
             let [end, start, from] = offsets.map(|(chunk, by)| (chunk * 2 * CHUNK as u64 + by).saturating_sub(2));
             let mut entries = Log::sample(&[2; LONG]).entries;
-            let mut expected: Vec<LogEntry> = entries.from(0).cloned().collect();
+            let mut expected: Vec<LogEntry> = entries.from(Offset::ZERO).cloned().collect();
 
             entries.pack(Pack::All);
-            entries.truncate(end);
-            entries.replace_before(start, Vec::new());
+            entries.truncate(Offset(end));
+            entries.replace_before(Offset(start), Vec::new());
 
-            expected.retain(|entry| entry.base_offset >= start && (from + 1..=end).contains(&entry.end_offset()));
+            expected.retain(|entry| entry.base_offset >= start && (from + 1..=end).contains(&entry.end_offset().0));
             let identity = |entry: &LogEntry| (entry.base_offset, entry.batch.ordinal);
-            prop_assert!(entries.from(from).map(identity).eq(expected.iter().map(identity)));
-            prop_assert!(entries.scan_from(from).map(|entry| identity(&entry)).eq(expected.iter().map(identity)));
-            prop_assert_eq!(entries.record_count_from(from), 2 * expected.len() as u64);
+            prop_assert!(entries.from(Offset(from)).map(identity).eq(expected.iter().map(identity)));
+            prop_assert!(entries.scan_from(Offset(from)).map(|entry| identity(&entry)).eq(expected.iter().map(identity)));
+            prop_assert_eq!(entries.record_count_from(Offset(from)), 2 * expected.len() as u64);
         }
     }
 
     #[test]
     fn packing_frees_old_batches_once_nothing_reads_them() {
-        let old_batch = |entries: &Entries| Rc::downgrade(&entries.from(5).next().unwrap().batch);
+        let old_batch = |entries: &Entries| Rc::downgrade(&entries.from(Offset(5)).next().unwrap().batch);
         let mut leader = Log::sample(&[1; LONG]).entries;
         let mut follower = leader.clone();
         let original = old_batch(&leader);
@@ -215,7 +215,7 @@ mod tests {
     fn a_follower_shares_only_the_chunks_that_equal_the_leaders() {
         let leader = Log::sample(&[1; 2 * CHUNK + 1]).entries;
         let mut follower = Entries::default();
-        leader.from(0).for_each(|entry| follower.push(entry.clone()));
+        leader.from(Offset::ZERO).for_each(|entry| follower.push(entry.clone()));
         let mut diverged = Log::sample(&[1; 2 * CHUNK + 1]).entries;
         let shared = |own: &Entries| [0, 1, 2].map(|index| own.chunks[index].is_shared_with(&leader.chunks[index]));
 
@@ -224,18 +224,23 @@ mod tests {
         assert_eq!(shared(&follower), [true, true, false]);
         assert_eq!(shared(&diverged), [false; 3]);
 
-        follower.truncate(10);
-        assert_eq!(leader.from(0).count(), 2 * CHUNK + 1);
+        follower.truncate(Offset(10));
+        assert_eq!(leader.from(Offset::ZERO).count(), 2 * CHUNK + 1);
     }
 
     #[test]
     fn clones_share_full_chunks_until_these_change() {
         let entries = Log::sample(&[2; 3 * CHUNK]).entries;
         let mut clone = entries.clone();
-        clone.truncate(1_100);
-        clone.replace_before(10, Vec::new());
+        clone.truncate(Offset(1_100));
+        clone.replace_before(Offset(10), Vec::new());
         assert!(entries.chunks[1].is_shared_with(&clone.chunks[1]));
-        assert!(clone.from(0).map(|entry| entry.base_offset).eq((10..1_100).step_by(2)));
-        assert_eq!(entries.from(0).count(), 3 * CHUNK);
+        assert!(
+            clone
+                .from(Offset::ZERO)
+                .map(|entry| entry.base_offset)
+                .eq((10..1_100).step_by(2))
+        );
+        assert_eq!(entries.from(Offset::ZERO).count(), 3 * CHUNK);
     }
 }

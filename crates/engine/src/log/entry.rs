@@ -31,7 +31,7 @@ impl LogEntry {
     /// Returns the index of the first record at or after `offset`, or the number of records if there is none.
     #[inline]
     pub fn index_of(&self, offset: Offset) -> usize {
-        let delta = u32::try_from(offset.saturating_sub(self.base_offset)).unwrap_or(u32::MAX);
+        let delta = offset.since(self.base_offset).to_u32();
         self.batch.index_of(delta)
     }
 
@@ -77,7 +77,7 @@ impl LogEntry {
     pub(crate) fn of_coordinator(records: Vec<super::CoordinatorRecord>) -> Self {
         let builder = super::BatchBuilder::new(0, u32::MAX).with_coordinator_records(records);
         Self {
-            base_offset: 0,
+            base_offset: Offset::ZERO,
             leader_epoch: 0,
             batch: builder.build(crate::base::NodeId::Broker(1), 0, None),
         }

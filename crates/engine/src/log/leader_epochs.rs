@@ -108,26 +108,37 @@ mod tests {
 
     #[test]
     fn an_epoch_ends_where_the_next_one_begins() {
-        let epochs = epochs(&[(0, 0), (2, 5), (5, 9)]);
-        assert_eq!(epochs.end_offset_for(0, 20), end(0, 5));
-        assert_eq!(epochs.end_offset_for(5, 20), end(5, 20), "the latest ends with the log");
-        assert_eq!(epochs.end_offset_for(4, 20), end(2, 9)); // an unknown one: the largest below
-        assert_eq!(epochs.end_offset_for(6, 20), None, "one from the future is undefined");
+        let epochs = epochs(&[(0, Offset::ZERO), (2, Offset(5)), (5, Offset(9))]);
+        assert_eq!(epochs.end_offset_for(0, Offset(20)), end(0, Offset(5)));
+        assert_eq!(
+            epochs.end_offset_for(5, Offset(20)),
+            end(5, Offset(20)),
+            "the latest ends with the log"
+        );
+        assert_eq!(epochs.end_offset_for(4, Offset(20)), end(2, Offset(9))); // an unknown one: the largest below
+        assert_eq!(
+            epochs.end_offset_for(6, Offset(20)),
+            None,
+            "one from the future is undefined"
+        );
     }
 
     #[test]
     fn a_leader_that_wrote_nothing_leaves_no_epoch_behind() {
-        assert_eq!(epochs(&[(0, 0), (1, 5), (2, 5)]).starts(), [(0, 0), (2, 5)]);
-        let mut led = epochs(&[(0, 0), (1, 5)]);
-        led.truncate_from_end(5);
-        assert_eq!(led.starts(), [(0, 0)]); // its own empty epoch goes when it follows another
+        assert_eq!(
+            epochs(&[(0, Offset::ZERO), (1, Offset(5)), (2, Offset(5))]).starts(),
+            [(0, Offset(0)), (2, Offset(5))]
+        );
+        let mut led = epochs(&[(0, Offset::ZERO), (1, Offset(5))]);
+        led.truncate_from_end(Offset(5));
+        assert_eq!(led.starts(), [(0, Offset(0))]); // its own empty epoch goes when it follows another
     }
 
     #[test]
     fn deleting_the_first_records_moves_the_start_of_their_epoch() {
-        let mut epochs = epochs(&[(0, 0), (2, 5), (5, 9)]);
-        epochs.truncate_from_start(7);
-        assert_eq!(epochs.starts(), [(2, 7), (5, 9)]);
-        assert_eq!(epochs.end_offset_for(1, 20), end(1, 7)); // below all: the start of the first
+        let mut epochs = epochs(&[(0, Offset::ZERO), (2, Offset(5)), (5, Offset(9))]);
+        epochs.truncate_from_start(Offset(7));
+        assert_eq!(epochs.starts(), [(2, Offset(7)), (5, Offset(9))]);
+        assert_eq!(epochs.end_offset_for(1, Offset(20)), end(1, Offset(7))); // below all: the start of the first
     }
 }

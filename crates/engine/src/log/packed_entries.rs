@@ -4,7 +4,7 @@ use super::batch::Extras;
 use super::delta::DeltaCodec;
 use super::records::Records;
 use super::{Batch, CoordinatorRecord, LogEntry, Record};
-use crate::base::{GroupId, OffsetAndMetadata, TopicId};
+use crate::base::{GroupId, Offset, OffsetAndMetadata, TopicId};
 use std::rc::Rc;
 
 /// Larger batches have little overhead per record, so packing them is not worth the time.
@@ -142,7 +142,7 @@ impl EntryCodec {
     /// Starts an entry. With `packed_records` 0, its batch is the one at `index`, unchanged.
     fn write_position(&mut self, entry: &LogEntry, index: usize, packed_records: u32, bytes: &mut Vec<u8>) {
         let row = [
-            entry.base_offset,
+            entry.base_offset.0,
             entry.leader_epoch.into(),
             index as u64,
             packed_records.into(),
@@ -180,7 +180,7 @@ impl EntryCodec {
             } = record
             {
                 let row = [
-                    offset.offset,
+                    offset.offset.0,
                     at_us.wrapping_sub(batch.base_timestamp_us),
                     partition.index.into(),
                     partition.topic.0.into(),
@@ -197,7 +197,7 @@ impl EntryCodec {
         CoordinatorRecord::Offset {
             group: group.clone(),
             partition: TopicId(topic as _).partition_at(index as _),
-            offset: OffsetAndMetadata::new(offset, epoch.checked_sub(1).map(|epoch| epoch as _)),
+            offset: OffsetAndMetadata::new(Offset(offset), epoch.checked_sub(1).map(|epoch| epoch as _)),
             at_us: sent_us.wrapping_add(after_us),
         }
     }
@@ -206,7 +206,7 @@ impl EntryCodec {
         let [base_offset, leader_epoch, index, packed_records] = self.positions.read(bytes);
         let stored = &batches[index as usize];
         LogEntry {
-            base_offset,
+            base_offset: Offset(base_offset),
             leader_epoch: leader_epoch as _,
             batch: match packed_records {
                 0 => Rc::clone(stored),
@@ -289,14 +289,14 @@ mod tests {
                     partition: TopicId(epoch).partition_at(index),
                     offset: OffsetAndMetadata {
                         metadata: flags[9].then(|| "3-5".into()),
-                        ..OffsetAndMetadata::new(base_offset, flags[0].then_some(numbers[0]))
+                        ..OffsetAndMetadata::new(Offset(base_offset), flags[0].then_some(numbers[0]))
                     },
                     at_us: timestamps[1].cast_unsigned(),
                 };
                 batch.extras.get_or_insert_default().coordinator_records = (0..records as u16).map(commit).collect();
             }
             let batch = if flags[6] { batch.appended_at(timestamps[0]) } else { Rc::new(batch) };
-            LogEntry { base_offset, leader_epoch: numbers[4], batch }
+            LogEntry { base_offset: Offset(base_offset), leader_epoch: numbers[4], batch }
         }
     }
 
@@ -309,7 +309,7 @@ mod tests {
 
     #[test]
     fn similar_batches_take_a_few_bytes_each() {
-        let entries: Vec<_> = Log::sample(&[1; 100]).entries_from(0).cloned().collect();
+        let entries: Vec<_> = Log::sample(&[1; 100]).entries_from(Offset::ZERO).cloned().collect();
         let packed = PackedEntries::pack(&entries);
         assert_eq!(packed.batches.len(), 1);
         assert!(packed.bytes.len() < 1_000, "{}", packed.bytes.len());

@@ -75,7 +75,7 @@ impl Log {
     /// The number of offsets that Kafka has not flushed (`LocalLog.unflushedMessages`).
     #[inline]
     pub fn unflushed(&self) -> u64 {
-        self.end() - self.page_cache.recovery_point
+        (self.end() - self.page_cache.recovery_point).offsets()
     }
 
     /// When [`Log::flush`] last had something to flush.

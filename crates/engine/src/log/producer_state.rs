@@ -2,6 +2,7 @@
 
 use super::{Batch, BatchSequence, CoordinatorEpoch, Marker};
 use crate::base::{ErrorCode, Micros, Offset, ProducerEpoch, ProducerId, Sequence, ShortMap};
+use smart_default::SmartDefault;
 
 /// Number of recent batches per producer that a log recognizes as duplicates
 /// (`ProducerStateEntry.NUM_BATCHES_TO_RETAIN`). An idempotent producer may have as many in flight.
@@ -79,15 +80,17 @@ pub struct ProducerState {
 }
 
 /// The sequence numbers and offsets of a producer's recent batch, kept to detect duplicates (`BatchMetadata`).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, SmartDefault)]
 pub struct BatchMetadata {
     /// Sequence number of the first record.
     pub first_sequence: Sequence,
     /// Sequence number of the last record.
     pub last_sequence: Sequence,
     /// Offset of the first record.
+    #[default(Offset::ZERO)]
     pub base_offset: Offset,
     /// Offset of the last record.
+    #[default(Offset::ZERO)]
     pub last_offset: Offset,
 }
 
@@ -455,7 +458,7 @@ mod tests {
         for batch in 0..batches {
             let base = sequence_after(first, batch * 2);
             assert_eq!(states.check(numbers(0, base), 2, false), Ok(None));
-            states.note_appended(numbers(0, base), 2, u64::from(batch) * 2, 0);
+            states.note_appended(numbers(0, base), 2, Offset(u64::from(batch) * 2), 0);
         }
         states
     }
@@ -468,7 +471,7 @@ mod tests {
                 .check(numbers(0, base), 2, false)
                 .map(|found| found.map(|kept| kept.base_offset))
         };
-        assert_eq!((offset(12), offset(4)), (Ok(Some(12)), Ok(Some(4))));
+        assert_eq!((offset(12), offset(4)), (Ok(Some(Offset(12))), Ok(Some(Offset(4)))));
         assert_eq!(offset(2), Err(ErrorCode::OutOfOrderSequenceNumber)); // the sixth from the end is forgotten
     }
 
@@ -492,7 +495,7 @@ mod tests {
             Err(ErrorCode::OutOfOrderSequenceNumber)
         );
         assert_eq!(states.check(numbers(1, 0), 1, false), Ok(None));
-        states.note_appended(numbers(1, 0), 1, 4, 0);
+        states.note_appended(numbers(1, 0), 1, Offset(4), 0);
         assert_eq!(
             states.check(numbers(0, 4), 1, false),
             Err(ErrorCode::InvalidProducerEpoch)

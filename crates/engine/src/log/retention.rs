@@ -90,7 +90,7 @@ impl Log {
 
         let base = self.segments[count].base;
         debug_assert!(base <= high_watermark, "retention deletes only committed records");
-        let entries: Vec<LogEntry> = self.entries_between(0, base).cloned().collect();
+        let entries: Vec<LogEntry> = self.entries_between(Offset::ZERO, base).cloned().collect();
         // The producer state is rebuilt from the snapshot, so that has to cover the deleted batches.
         for entry in &entries {
             self.snapshot.note(&entry.batch, entry.base_offset);
@@ -138,6 +138,6 @@ impl Log {
     /// forgets how much of the log is in the remote store.
     pub(crate) fn remove_deleted_files(&mut self) {
         self.deleted.clear();
-        self.tiered_end = 0;
+        self.tiered_end = Offset::ZERO;
     }
 }

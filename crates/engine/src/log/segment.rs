@@ -2,6 +2,7 @@
 
 use super::{LogConfig, LogEntry, Timestamp};
 use crate::base::Offset;
+use smart_default::SmartDefault;
 
 /// Size of an entry of the offset index.
 const OFFSET_ENTRY_BYTES: u32 = 8;
@@ -10,9 +11,10 @@ const TIME_ENTRY_BYTES: u32 = 12;
 
 /// A log segment: the part of a log that is deleted or compacted as a whole. A segment covers the batches from its base
 /// offset up to that of the next segment.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, SmartDefault, PartialEq, Eq)]
 pub struct Segment {
     /// The segment's first possible offset, which names its files.
+    #[default(Offset::ZERO)]
     pub base: Offset,
     /// The total size of the segment's batches.
     pub bytes: u32,

@@ -33,7 +33,7 @@ impl Log {
     /// (`UnifiedLog.highestOffsetInRemoteStorage`). `None` if it has seen none, or the topic is not tiered.
     pub fn latest_tiered(&self) -> Option<Offset> {
         if self.config.is_tiered {
-            self.tiered_end.checked_sub(1)
+            self.tiered_end.previous()
         } else {
             None
         }
@@ -41,8 +41,8 @@ impl Log {
 
     /// Remembers how far the remote store has this log, for [`Log::latest_tiered`].
     pub(crate) fn note_copied(&mut self, stored: RemoteSegments) {
-        let end = self.tiered_end.max(self.copied_end(stored).unwrap_or(0));
-        self.tiered_end = if self.config.is_tiered { end } else { 0 };
+        let end = self.tiered_end.max(self.copied_end(stored).unwrap_or(Offset::ZERO));
+        self.tiered_end = if self.config.is_tiered { end } else { Offset::ZERO };
     }
 
     /// The first offset that is still to be copied to the remote store, if the broker knows it (KIP-1023).
@@ -102,7 +102,7 @@ impl Log {
     ) -> usize {
         let due = self.deletable(breach, high_watermark, now.cast_signed());
         // The offset up to which the remote store (`stored`) has the log. Without a copy, nothing may be deleted.
-        let copied_end = self.copied_end(stored).unwrap_or(0);
+        let copied_end = self.copied_end(stored).unwrap_or(Offset::ZERO);
         // A closed segment ends where its successor begins.
         let successors = self.segments[1..].iter().take(due);
         let count = successors.take_while(|next| next.base <= copied_end).count();
@@ -130,8 +130,12 @@ impl Log {
     #[cold]
     pub(super) fn forget_freed(&mut self) {
         let limit = self.start.min(self.segments[0].base);
-        let mut end = 0;
-        for entry in self.entries.from(0).take_while(|entry| entry.end_offset() <= limit) {
+        let mut end = Offset::ZERO;
+        for entry in self
+            .entries
+            .from(Offset::ZERO)
+            .take_while(|entry| entry.end_offset() <= limit)
+        {
             self.snapshot.note(&entry.batch, entry.base_offset);
             end = entry.end_offset();
         }

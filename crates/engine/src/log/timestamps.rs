@@ -32,7 +32,7 @@ impl Log {
             .segments
             .iter()
             .position(|segment| segment.largest_timestamp() == largest)?;
-        self.search_segment(index, largest, 0)
+        self.search_segment(index, largest, Offset::ZERO)
     }
 
     fn search_segment(&self, index: usize, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {

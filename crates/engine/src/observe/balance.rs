@@ -139,7 +139,7 @@ impl<'w> Focus<'w> {
                 &mut balance.waiting
             };
             for range in self.unread_ranges(role) {
-                *class += classes.count_new(range.records_from(0).map(|(_, record)| record.id()));
+                *class += classes.count_new(range.records_from(Offset::ZERO).map(|(_, record)| record.id()));
             }
         }
         // Records that a consumer holds in memory are waiting, too. They count only if the group reads one topic,
@@ -196,7 +196,7 @@ impl<'w> Focus<'w> {
         let mut records = RecordSet::default();
         if let Some(skipped) = self.topic_id().and_then(|topic| handled.skipped(topic)) {
             for range in self.stream_dlq_ranges() {
-                let letters = range.records_from(0).map(|(_, record)| record.id());
+                let letters = range.records_from(Offset::ZERO).map(|(_, record)| record.id());
                 records.extend(letters.filter(|&(subject, sequence)| skipped.contains(subject, sequence)));
             }
         }

@@ -60,7 +60,7 @@ impl Focus<'_> {
             let committed = group.and_then(|group| group.committed(id));
             // The committed offset; without one, where `auto.offset.reset` put the group, or the log start.
             let start = self.lag_start(self.group().name(), id, committed);
-            let lag = high_watermark.saturating_sub(start);
+            let lag = high_watermark.since(start);
             let owner = owned.iter().find(|owned| owned.partition == id);
             let processed = owner.map_or(start, |owned| owned.processed.max(start));
             let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
@@ -72,14 +72,14 @@ impl Focus<'_> {
             let unprocessed = if is_real {
                 0
             } else {
-                high_watermark.saturating_sub(processed)
+                high_watermark.since(processed).offsets()
             };
             Drain {
                 partition: id.index,
-                lag,
+                lag: lag.offsets(),
                 in_per_s,
                 out_per_s,
-                when: self.drain_time(id, state, (is_owned, lag), unprocessed, (in_per_s, out_per_s)),
+                when: self.drain_time(id, state, (is_owned, lag.offsets()), unprocessed, (in_per_s, out_per_s)),
             }
         });
         drains.collect()

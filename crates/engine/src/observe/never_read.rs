@@ -108,7 +108,7 @@ impl<'w> Focus<'w> {
             let fetched = self
                 .owner_with_position(name, id)
                 .map(|owned| owned.processed + owned.buffered);
-            let from = self.next_to_read(name, id, start).max(fetched.unwrap_or(0));
+            let from = self.next_to_read(name, id, start).max(fetched.unwrap_or(Offset::ZERO));
             // Gaps are the offsets before the log start that the group has not handled. Count those from `from` on.
             let gaps = handled.gaps(id, start).into_iter();
             let unread = gaps.map(|gap| length(&(gap.start.max(from)..gap.end))).sum::<u64>();
@@ -131,7 +131,7 @@ impl Search<'_> {
         let log = state
             .and_then(|state| focus.authoritative_replica(id, state))
             .map(|(_, log)| log);
-        let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
+        let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(Offset::ZERO, Log::start));
         let reset_to = handled.reset_to(id);
 
         // In MirrorMaker's copy of a topic, a translated offset skips everything that the group read in the other
@@ -232,5 +232,5 @@ fn start_of_unfinished_transactions(log: &Log, end: Offset) -> Offset {
 }
 
 fn length(offsets: &Range<Offset>) -> u64 {
-    offsets.end.saturating_sub(offsets.start)
+    offsets.end.since(offsets.start).offsets()
 }

@@ -109,7 +109,7 @@ impl<'w> RetryLogs<'w> {
     pub(super) fn waiting(&self, role: ConsumerRole) -> u64 {
         let index = self.index();
         self.ranges(role)
-            .map(|range| index.waiting(range, 0).len() as u64)
+            .map(|range| index.waiting(range, Offset::ZERO).len() as u64)
             .sum()
     }
 
@@ -121,7 +121,7 @@ impl<'w> RetryLogs<'w> {
         for range in self.ranges(role) {
             oldest.extend(
                 index
-                    .waiting(range, 0)
+                    .waiting(range, Offset::ZERO)
                     .take(max)
                     .filter_map(|offset| self.view(range, offset)),
             );
@@ -136,7 +136,7 @@ impl<'w> RetryLogs<'w> {
     pub fn logs(&self, role: ConsumerRole) -> Vec<SideLog<'w>> {
         let index = self.index();
         let side_log = |range: &UnreadRange<'w>| {
-            let mut offsets = index.waiting(range, 0);
+            let mut offsets = index.waiting(range, Offset::ZERO);
             SideLog {
                 id: range.partition,
                 log: range.log,
@@ -160,7 +160,7 @@ impl<'w> RetryLogs<'w> {
     pub fn partitions(&self, role: ConsumerRole) -> Vec<TierPartitionView> {
         let index = self.index();
         let partition = |range: &UnreadRange| {
-            let mut offsets = index.waiting(range, 0);
+            let mut offsets = index.waiting(range, Offset::ZERO);
             Some(TierPartitionView {
                 id: range.partition,
                 waiting: offsets.len() as u64,
@@ -219,8 +219,8 @@ impl<'w> RetryLogs<'w> {
         let index = self.index();
         let mut sample = Vec::new();
         for range in self.ranges(role) {
-            let next = |from: Offset| index.waiting(range, from.next_multiple_of(stride)).next();
-            let offsets = successors(next(0), |offset| next(offset + 1));
+            let next = |from: Offset| index.waiting(range, Offset(from.0.next_multiple_of(stride))).next();
+            let offsets = successors(next(Offset::ZERO), |offset| next(*offset + 1));
             sample.extend(offsets.filter_map(|offset| self.view(range, offset)));
         }
         sample

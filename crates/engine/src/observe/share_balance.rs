@@ -3,7 +3,7 @@
 use super::Balance;
 use super::balance::Classes;
 use crate::apps::application::{ConsumerRole, NeverRead};
-use crate::base::{GroupId, RecordSet, grown};
+use crate::base::{GroupId, Offset, RecordSet, grown};
 use crate::server::share::ShareGroupSetup;
 use crate::sim::Focus;
 use crate::sim::accounting::unread::PassedRange;
@@ -49,7 +49,7 @@ impl<'w> Focus<'w> {
         let mut in_dlq = RecordSet::default();
         let letters = self.letters_of_share_group(&name);
         for range in letters.iter().flat_map(|filter| self.share_dlq_ranges(filter)) {
-            in_dlq.extend(range.records_from(0).map(|(_, record)| record.id()));
+            in_dlq.extend(range.records_from(Offset::ZERO).map(|(_, record)| record.id()));
         }
 
         // A record belongs to the first class that claims it: `insert_all` returns how many records were new.
@@ -187,7 +187,7 @@ impl<'w> Focus<'w> {
         let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
         let mut stored = StoredRecords::default();
         for (id, log) in self.logs_for(ConsumerRole::Main) {
-            let began = self.share_states.began(id, group).unwrap_or(0);
+            let began = self.share_states.began(id, group).unwrap_or(Offset::ZERO);
             for entry in log.scan_from(log.start()) {
                 for (offset, record) in entry.records().filter(|(offset, _)| *offset >= log.start()) {
                     let records = if skips_aborted && log.is_aborted(&entry) {

@@ -180,6 +180,6 @@ fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offse
             });
         }
     }
-    view.lag = high_watermark.saturating_sub(shared.start()).saturating_sub(finished);
+    view.lag = high_watermark.since(shared.start()).offsets().saturating_sub(finished);
     view
 }

@@ -2,7 +2,7 @@
 
 use crate::apps::application::{Migration, Sink, StreamMetrics};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{KeyId, Micros, NodeId, System};
+use crate::base::{KeyId, Micros, NodeId, Offset, System};
 use crate::log::LogEntry;
 use crate::sim::{Focus, World};
 
@@ -44,7 +44,7 @@ impl World {
         }
         // Each partition is read from its leader, or from its longest replica if it has no leader.
         for replica in topic.leaders_or_longest() {
-            for (_, record) in replica.log().entries_from(0).flat_map(LogEntry::records) {
+            for (_, record) in replica.log().entries_from(Offset::ZERO).flat_map(LogEntry::records) {
                 events.apply(record.subject, record.sequence, dedup);
             }
         }

@@ -4,8 +4,8 @@
 
 use crate::apps::consumer_app::WorkerTask;
 use crate::base::{
-    BrokerId, BrokerIds, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, Micros, NodeId, Offset, PartitionId,
-    QuorumEpoch, ValueId,
+    BrokerId, BrokerIds, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, MetadataOffset, Micros, NodeId, Offset,
+    PartitionId, QuorumEpoch, ValueId,
 };
 use crate::sim::{CutView, ProcessState};
 use crate::wire::QuorumRole;
@@ -202,9 +202,9 @@ pub struct ControllerView {
     /// The controller's quorum epoch.
     pub epoch: QuorumEpoch,
     /// The end offset of the controller's metadata log.
-    pub log_end: Offset,
+    pub log_end: MetadataOffset,
     /// The high watermark of the controller's metadata log.
-    pub high_watermark: Offset,
+    pub high_watermark: MetadataOffset,
 }
 
 impl ReplicaView {

@@ -1,13 +1,13 @@
 //! Which controller's metadata is authoritative.
 
 use super::World;
-use crate::base::{NodeId, Offset, QuorumEpoch};
+use crate::base::{MetadataOffset, NodeId, QuorumEpoch};
 use crate::server::controller::Controller;
 use crate::wire::MetadataImage;
 use std::sync::Arc;
 
 /// The epoch of a controller, and the high watermark of its metadata log.
-fn epoch_and_high_watermark(controller: &Controller) -> (QuorumEpoch, Offset) {
+fn epoch_and_high_watermark(controller: &Controller) -> (QuorumEpoch, MetadataOffset) {
     (controller.epoch(), controller.high_watermark())
 }
 

@@ -1,7 +1,7 @@
 //! Read-only access to the inside of nodes, for the invariants of the `invariants` crate.
 
 use super::World;
-use crate::base::{BrokerId, GroupId, NodeId, NodeSet, Offset, TopicId};
+use crate::base::{BrokerId, GroupId, MetadataOffset, NodeId, NodeSet, TopicId};
 use crate::client::producer::Producer;
 use crate::log::RemoteStore;
 use crate::node::Shortcut;
@@ -109,7 +109,7 @@ impl World {
 
     /// The version of the authoritative image: its controller and its offset.
     #[must_use]
-    pub fn image_version(&self) -> (u8, Offset) {
+    pub fn image_version(&self) -> (u8, MetadataOffset) {
         (self.authority().number(), self.image().offset)
     }
 }

@@ -7,8 +7,8 @@ pub use names::Names;
 pub(crate) use names::readable_time;
 
 use crate::base::{
-    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, RestartOrder, ServiceWrites,
-    TopicId,
+    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, Offset, PartitionId, RestartOrder,
+    ServiceWrites, TopicId,
 };
 use crate::local_call::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, StoreCall, TransactionState};
@@ -122,6 +122,7 @@ fields! {
     u8: |n| FieldValue::Number(n.into());
     u16: |n| FieldValue::Number(n.into());
     u64: FieldValue::Number;
+    Offset: |offset| FieldValue::Number(offset.0);
     bool: |yes| FieldValue::Number(yes.into());
     NodeId: FieldValue::Node;
     BrokerId: FieldValue::Broker;

@@ -220,14 +220,14 @@ mod tests {
         };
         let processed = |sequence| Fact::RecordProcessed {
             partition,
-            offset: 0,
+            offset: Offset::ZERO,
             subject,
             sequence,
             latency_us: 0,
         };
         let failed = |sequence| Fact::AttemptFailed {
             partition,
-            offset: 0,
+            offset: Offset::ZERO,
             subject,
             sequence,
             attempt: 1,

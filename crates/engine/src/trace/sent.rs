@@ -38,7 +38,7 @@ impl Sent {
             partition: None,
             more: 0,
             acks: None,
-            offset: 0,
+            offset: Offset::ZERO,
             records: 0,
             error: ErrorCode::None,
             bytes,
@@ -130,7 +130,7 @@ impl Sent {
                 self.partition = request.partitions.first().map(|p| p.partition);
                 self.more = others(request.partitions.len());
             }
-            RequestBody::FetchMetadataLog(request) => self.offset = request.from,
+            RequestBody::FetchMetadataLog(request) => self.offset = Offset(request.from),
             _ => {}
         }
     }
@@ -152,7 +152,7 @@ impl Sent {
                 let mut with_news = fetched.partitions.iter().filter(has_news);
                 if let Some(first) = with_news.next() {
                     self.partition = Some(first.partition);
-                    self.offset = first.entries.first().map_or(0, |e| e.base_offset);
+                    self.offset = first.entries.first().map_or(Offset::ZERO, |e| e.base_offset);
                     // `others` takes the total, which includes `first`.
                     self.more = others(with_news.count() + 1);
                 }
@@ -168,15 +168,15 @@ impl Sent {
                 let first = with_records.clone().next().or_else(|| fetched.partitions.first());
                 if let Some(first) = first {
                     self.partition = Some(first.partition);
-                    self.offset = first.acquired.first().map_or(0, |range| range.first);
+                    self.offset = first.acquired.first().map_or(Offset::ZERO, |range| range.first);
                 }
                 self.more = others(fetched.partitions.len());
                 let ranges = with_records.flat_map(|p| &p.acquired);
-                let records: u64 = ranges.map(|range| range.last - range.first + 1).sum();
+                let records: u64 = ranges.map(|range| range.span().offsets()).sum();
                 self.records = u32::try_from(records).unwrap_or(u32::MAX);
             }
             ResponseBody::FetchMetadataLog(fetched) => {
-                self.offset = fetched.from;
+                self.offset = Offset(fetched.from);
                 self.records = u32::try_from(fetched.records.len()).unwrap_or(u32::MAX);
             }
             _ => {}

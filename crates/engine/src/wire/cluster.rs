@@ -2,7 +2,7 @@
 
 use super::LeaderRecovery;
 use crate::base::{
-    BrokerEpoch, BrokerId, ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ProducerEpoch, ProducerId,
+    BrokerEpoch, BrokerId, ErrorCode, GroupId, LeaderEpoch, MetadataOffset, PartitionId, ProducerEpoch, ProducerId,
 };
 use crate::log::{CleanupPolicy, LogConfig, MaxMillis};
 use crate::wire::ShareConfig;
@@ -41,7 +41,7 @@ pub struct BrokerHeartbeatRequest {
     pub broker: BrokerId,
     pub broker_epoch: BrokerEpoch,
     /// The next metadata offset that the broker will apply.
-    pub metadata_offset: Offset,
+    pub metadata_offset: MetadataOffset,
     /// Whether the broker requests a controlled shutdown.
     pub want_shut_down: bool,
 }

@@ -6,7 +6,7 @@ use super::{
     OffsetFetchResponse, ProduceResponse, ProducedPartition, ResponseBody, ShareFetchResponse,
     ShareGroupHeartbeatResponse, SharePartitionResponse, SyncGroupResponse, TransactionResponse,
 };
-use crate::base::{Assignment, ErrorCode, MemberId, PartitionId};
+use crate::base::{Assignment, ErrorCode, MemberId, Offset, PartitionId};
 
 /// A partition that was removed from a request, with the error to report for it.
 #[derive(Debug, Clone, Copy)]
@@ -92,7 +92,7 @@ impl ResponseBody {
                 let refused = ProducedPartition {
                     partition,
                     error,
-                    base_offset: 0,
+                    base_offset: Offset::ZERO,
                 };
                 insert(&mut response.partitions, index, refused);
             }

@@ -129,7 +129,7 @@ apis! {
     SaslAuthenticate => AuthenticationFailure;
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
-    ApiVersions => (crate::base::Offset, FeatureLevels);
+    ApiVersions => (crate::base::MetadataOffset, FeatureLevels);
     /// A Metadata request that lets the broker create these topics if they are missing (`allowAutoTopicCreation`).
     TopicMetadata(Arc<[Arc<str>]>) => Arc<MetadataImage>;
     OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochEndResult>;

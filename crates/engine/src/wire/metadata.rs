@@ -2,8 +2,8 @@
 
 use super::{Acl, ConfigEntry, DynamicConfigs, FeatureLevels, KafkaVersion, QuotaEntity, QuotaType};
 use crate::base::{
-    BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
-    TopicId,
+    BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, MetadataOffset, PartitionId, ProducerId, QuorumEpoch,
+    ShortMap, TopicId,
 };
 use crate::log::LogConfig;
 use crate::wire::ShareConfig;
@@ -224,7 +224,7 @@ impl PartitionState {
 #[allow(missing_docs)] // Plain data.
 pub struct MetadataImage {
     /// Offset of the next record to apply.
-    pub offset: Offset,
+    pub offset: MetadataOffset,
     /// The registered brokers.
     pub brokers: ShortMap<BrokerId, BrokerState>,
     pub topics: ShortMap<TopicId, TopicState>,

@@ -65,7 +65,7 @@ impl ListedOffset {
         Self {
             partition,
             error,
-            offset: 0,
+            offset: Offset::ZERO,
             timestamp: None,
             leader_epoch: None,
         }

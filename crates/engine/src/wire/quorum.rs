@@ -1,7 +1,7 @@
 //! The requests of KRaft: between controllers, and from brokers that observe the quorum (KIP-595, KIP-996).
 
 use super::MetadataRecord;
-use crate::base::{ErrorCode, EventId, NodeId, Offset, QuorumEpoch};
+use crate::base::{ErrorCode, EventId, MetadataOffset, NodeId, QuorumEpoch};
 
 /// Vote: a candidate asks for a vote, or in a pre-vote whether it would get one (KIP-996).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,7 +13,7 @@ pub struct VoteRequest {
     /// Epoch of the last record in the candidate's log.
     pub last_epoch: QuorumEpoch,
     /// End of the candidate's log.
-    pub log_end: Offset,
+    pub log_end: MetadataOffset,
     /// Whether this is a pre-vote.
     pub pre_vote: bool,
 }
@@ -61,11 +61,11 @@ pub struct FetchMetadataRequest {
     /// The sender's epoch.
     pub epoch: QuorumEpoch,
     /// The first requested offset.
-    pub from: Offset,
+    pub from: MetadataOffset,
     /// Epoch of the record before that offset.
     pub last_fetched_epoch: QuorumEpoch,
     /// The sender's high watermark. If the leader's is higher, it responds at once (KIP-1166).
-    pub high_watermark: Offset,
+    pub high_watermark: MetadataOffset,
 }
 
 /// The response to a [`FetchMetadataRequest`].
@@ -78,11 +78,11 @@ pub struct FetchMetadataResponse {
     /// The leader, if the voter knows one.
     pub leader: Option<u8>,
     /// The leader's high watermark.
-    pub high_watermark: Offset,
+    pub high_watermark: MetadataOffset,
     /// Set if the sender's log diverges: the last epoch that both logs can share, and its end.
-    pub diverging: Option<(QuorumEpoch, Offset)>,
+    pub diverging: Option<(QuorumEpoch, MetadataOffset)>,
     /// The first offset of `records`.
-    pub from: Offset,
+    pub from: MetadataOffset,
     pub records: Vec<MetadataEntry>,
 }
 

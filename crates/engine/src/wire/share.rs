@@ -1,6 +1,6 @@
 //! Requests of share groups (KIP-932).
 
-use crate::base::{ErrorCode, GroupId, MemberId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{ErrorCode, GroupId, MemberId, Micros, NodeId, Offset, OffsetSpan, PartitionId};
 use crate::log::LogEntry;
 use crate::wire::AcquireMode;
 use serde::{Deserialize, Serialize};
@@ -98,6 +98,14 @@ pub struct AcquiredRecords {
     pub last: Offset,
     /// Number of deliveries, this one included.
     pub delivery_count: u16,
+}
+
+impl AcquiredRecords {
+    /// The offsets from the first record to the last, including both.
+    #[must_use]
+    pub fn span(&self) -> OffsetSpan {
+        self.last + 1 - self.first
+    }
 }
 
 /// One partition of a [`ShareFetchResponse`].

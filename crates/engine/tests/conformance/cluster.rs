@@ -161,7 +161,7 @@ impl Cluster {
 /// The partition and offset of the record, if the event is a `RecordProcessed`.
 pub(crate) fn processed(event: &Event) -> Option<(PartitionId, u64)> {
     match event.fact {
-        Fact::RecordProcessed { partition, offset, .. } => Some((partition, offset)),
+        Fact::RecordProcessed { partition, offset, .. } => Some((partition, offset.0)),
         _ => None,
     }
 }

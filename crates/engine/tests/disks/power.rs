@@ -1,7 +1,7 @@
 //! Power cuts, and the flushes that protect against them.
 
 use super::three_brokers;
-use partitura_engine::base::{Micros, NodeId, SECOND};
+use partitura_engine::base::{Micros, NodeId, Offset, SECOND};
 use partitura_engine::sim::{ProcessState, World};
 use partitura_engine::trace::Fact;
 use partitura_harness::metric;
@@ -127,7 +127,7 @@ fn committed_offsets_are_lost_too_but_not_the_metadata() {
         world.first().view().partitions[0].committed
     };
     assert_eq!(committed("flush.messages=1"), None);
-    assert!(committed("log.flush.interval.messages=1") > Some(130));
+    assert!(committed("log.flush.interval.messages=1") > Some(Offset(130)));
 }
 
 #[test]

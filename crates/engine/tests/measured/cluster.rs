@@ -162,7 +162,7 @@ impl Run {
     pub(crate) fn watermarks(&self) -> (u64, u64) {
         let view = self.world.first().view();
         let leader = view.replicas.iter().find(|replica| replica.is_leader);
-        leader.map_or((0, 0), |replica| (replica.high_watermark, replica.log_end))
+        leader.map_or((0, 0), |replica| (replica.high_watermark.0, replica.log_end.0))
     }
 
     fn tell(&self) -> Told {

@@ -1,7 +1,7 @@
 //! The permissions that the calls of a producer and of a consumer need, and the exception without each of them.
 
 use partitura_engine::apps::ConsumerCall;
-use partitura_engine::base::{ErrorCode, NodeId, PartitionId, SECOND};
+use partitura_engine::base::{ErrorCode, NodeId, Offset, PartitionId, SECOND};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
@@ -162,7 +162,7 @@ impl Client {
             member: "".into(),
             instance: None,
             generation: None,
-            offsets: vec![(self.partition, 2.into())],
+            offsets: vec![(self.partition, Offset(2).into())],
         })))
     }
 
@@ -189,7 +189,7 @@ impl Client {
         let assign = Assign(topics.clone(), vec![partition]);
         let start = SeekTo::Offset {
             partition: 0,
-            offset: 0,
+            offset: Offset::ZERO,
         };
         Some(match call {
             "producer: send" | "producer: send, not idempotent" => self.send(),
@@ -200,7 +200,7 @@ impl Client {
             }
             "consumer: assign, poll" => self.call_consumer(&[assign, Poll]),
             "consumer: assign, seek, poll" => self.call_consumer(&[assign, Seek(start, partition.topic), Poll]),
-            "consumer: commitSync" => self.call_consumer(&[Commit(Some(vec![(partition, 2)]))]),
+            "consumer: commitSync" => self.call_consumer(&[Commit(Some(vec![(partition, Offset(2))]))]),
             // It makes the same requests as `position()` after `seekToEnd()`.
             "consumer: endOffsets" => self.call_consumer(&[assign, Seek(SeekTo::Latest, partition.topic), Position]),
             _ => return None,

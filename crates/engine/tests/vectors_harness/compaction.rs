@@ -1,6 +1,6 @@
 //! Compaction: the range that the cleaner takes, and the whole log after each pass.
 
-use partitura_engine::base::{Dictionary, Micros, NodeId};
+use partitura_engine::base::{Dictionary, Micros, NodeId, Offset};
 use partitura_engine::log::{Batch, BatchBuilder, BatchFormat, Log, LogEntry, Record, sequence_after};
 use serde_json::{Value, json};
 
@@ -18,9 +18,9 @@ fn the_cleaner_leaves_what_kafkas_leaves() {
     }
     let mut tally = Tally::new("compaction");
     for scenario in files::json::<Value>("compaction.json") {
-        let mut log = Log::new(log_config(&scenario["config"]).into(), 0);
+        let mut log = Log::new(log_config(&scenario["config"]).into(), Offset::ZERO);
         let mut dictionary = Dictionary::default();
-        let mut high_watermark = 0;
+        let mut high_watermark = Offset::ZERO;
         for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let now = || micros(&op["t"]).cast_unsigned();
             if op["t"].is_number() {
@@ -38,7 +38,7 @@ fn the_cleaner_leaves_what_kafkas_leaves() {
                     let mut expected = op["expect"].clone();
                     let fields = expected.as_object_mut().expect("an object");
                     fields.retain(|field, _| field != "why" && field != "first_uncleanable_offset_raw");
-                    let got = clean(&mut log, high_watermark, now(), &dictionary);
+                    let got = clean(&mut log, high_watermark.0, now(), &dictionary);
                     tally.case(&format!("{} step {index}", scenario["id"]), &expected, &got);
                 }
                 other => panic!("no such step: {other}"),
@@ -69,13 +69,13 @@ fn append(op: &Value, log: &mut Log, dictionary: &mut Dictionary, now: Micros) {
     }
     assert_eq!(
         op["base_offset"],
-        log.append(builder.build(NodeId::Producer(1), 0, sequence(op)), 0)
+        log.append(builder.build(NodeId::Producer(1), 0, sequence(op)), 0).0
     );
 }
 
 /// Makes a pass whether it is due or not, as the recording did.
 fn clean(log: &mut Log, high_watermark: u64, now: Micros, dictionary: &Dictionary) -> Value {
-    let cleanable = log.cleanable(high_watermark, now.cast_signed());
+    let cleanable = log.cleanable(Offset(high_watermark), now.cast_signed());
     let mut got = json!({
         "first_dirty_offset": cleanable.first_dirty,
         "first_uncleanable_segment_base": cleanable.first_uncleanable,
@@ -91,7 +91,7 @@ fn clean(log: &mut Log, high_watermark: u64, now: Micros, dictionary: &Dictionar
             json!({ "base_offset": segment.base, "batches": batches })
         });
         got["log"] = segments.collect();
-        (got["next_first_dirty_offset"], got["leo"]) = (log.first_dirty().into(), log.end().into());
+        (got["next_first_dirty_offset"], got["leo"]) = (log.first_dirty().0.into(), log.end().0.into());
     }
     got
 }

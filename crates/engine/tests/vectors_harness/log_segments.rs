@@ -3,7 +3,7 @@
 //! `bytes_returned` of a read is not compared. It includes the start of a batch that does not fit, which clients drop,
 //! and which the simulation does not send.
 
-use partitura_engine::base::{Dictionary, Micros, NodeId};
+use partitura_engine::base::{Dictionary, Micros, NodeId, Offset};
 use partitura_engine::log::{BatchBuilder, Breach, Log, LogConfig, Record};
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ fn a_log_has_the_segments_of_kafkas() {
     let mut tally = Tally::new("log_segments");
     for scenario in files::json::<Value>("log_segments.json") {
         let config: LogConfig = log_config(&scenario["config"]);
-        let mut log = Log::new(config.into(), 0);
+        let mut log = Log::new(config.into(), Offset::ZERO);
         let mut high_watermark = 0;
         for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let Some(got) = replay(op, &mut log, &mut high_watermark) else {
@@ -41,24 +41,24 @@ fn replay(op: &Value, log: &mut Log, high_watermark: &mut u64) -> Option<Value> 
         "advance_ms" => return None,
         "append" => append(op, log, high_watermark, now()),
         "delete_old_segments" => {
-            let deletions = Breach::ALL.map(|breach| log.delete_old_segments(breach, *high_watermark, now()));
+            let deletions = Breach::ALL.map(|breach| log.delete_old_segments(breach, Offset(*high_watermark), now()));
             let deleted: u32 = deletions.iter().flatten().map(|deletion| deletion.segments).sum();
             json!({ "deleted": deleted, "log_start": log.start(), "leo": log.end(), "segments": segments(log) })
         }
         "read" => {
             let Some(from) = op["offset"]
                 .as_u64()
-                .filter(|from| (log.start()..=log.end()).contains(from))
+                .filter(|from| (log.start().0..=log.end().0).contains(from))
             else {
                 return Some(json!({ "error": "OFFSET_OUT_OF_RANGE" }));
             };
             let up_to = if op["isolation"] == "LOG_END" {
                 log.end()
             } else {
-                *high_watermark
+                Offset(*high_watermark)
             };
             let most = op["max_bytes"].as_u64().expect("a size") as u32;
-            let read = log.read(from, up_to, most, op["min_one_batch"] == true);
+            let read = log.read(Offset(from), up_to, most, op["min_one_batch"] == true);
             let batches: Vec<_> = read
                 .iter()
                 .map(|entry| [entry.base_offset, entry.end_offset() - 1])
@@ -104,13 +104,13 @@ fn append(op: &Value, log: &mut Log, high_watermark: &mut u64, now: Micros) -> V
         Ok(batch) => {
             let base_offset = log.append(batch, 0);
             if op["hw_not_advanced"] != true {
-                *high_watermark = log.end();
+                *high_watermark = log.end().0;
             }
             json!({ "base_offset": base_offset, "hw": high_watermark, "segments": segments(log) })
         }
         Err(error) => {
             if op["hw_not_advanced"] != true {
-                *high_watermark = log.end();
+                *high_watermark = log.end().0;
             }
             json!({ "error": error.name(), "hw": high_watermark, "segments": segments(log) })
         }

@@ -1,6 +1,6 @@
 //! What a log knows of its producers: duplicates, gaps, epochs, transactions, expiry, truncation.
 
-use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset};
 use partitura_engine::log::{Batch, BatchFormat, Log};
 use serde_json::{Value, json};
 
@@ -60,9 +60,9 @@ impl Leader {
                 self.log.producers_mut().expire(self.now_us, EXPIRATION_US);
             }
             "truncate_to" => {
-                self.log.truncate_to(number_in("offset"));
-                if self.high_watermark >= self.log.end() {
-                    self.set_high_watermark(self.log.end());
+                self.log.truncate_to(Offset(number_in("offset")));
+                if self.high_watermark >= self.log.end().0 {
+                    self.set_high_watermark(self.log.end().0);
                 }
             }
             other => panic!("no such step: {other}"),
@@ -72,7 +72,7 @@ impl Leader {
 
     fn set_high_watermark(&mut self, to: u64) {
         self.high_watermark = to;
-        self.log.producers_mut().on_high_watermark(to);
+        self.log.producers_mut().on_high_watermark(Offset(to));
     }
 
     fn append(&mut self, op: &Value, number: u64) -> Result<Value, ErrorCode> {
@@ -94,7 +94,7 @@ impl Leader {
                 }
             };
             if let Some(kept) = producers.duplicate(sequence, records as u32) {
-                return Ok(done("duplicate", kept.base_offset));
+                return Ok(done("duplicate", kept.base_offset.0));
             }
             if format.is_transactional && op["verification"].is_string() {
                 producers.check_verified(sequence, guard)?;
@@ -102,7 +102,7 @@ impl Leader {
             producers.check(sequence, records as u32, format.is_transactional)?;
         }
         let batch = builder(records as u32, self.now_us, format).build(NodeId::Producer(1), 0, sequence(op));
-        Ok(done("appended", self.log.append(batch, 0)))
+        Ok(done("appended", self.log.append(batch, 0).0))
     }
 
     fn state(&self) -> Value {
@@ -111,19 +111,19 @@ impl Leader {
                 "pid": pid,
                 "epoch": state.epoch,
                 "last_seq": state.last().map_or(-1, |last| i64::from(last.last_sequence)),
-                "last_data_offset": state.last().map_or(-1, |last| last.last_offset.cast_signed()),
+                "last_data_offset": state.last().map_or(-1, |last| last.last_offset.signed()),
                 "cached_batches": state.kept().len(),
                 "coordinator_epoch": state.coordinator_epoch.map_or(-1, i64::from),
             });
             if let Some(offset) = state.open_from {
-                fields["txn_first_offset"] = offset.into();
+                fields["txn_first_offset"] = offset.0.into();
             }
             fields
         });
         json!({
             "leo": self.log.end(),
             "hw": self.high_watermark,
-            "lso": self.log.last_stable(self.high_watermark),
+            "lso": self.log.last_stable(Offset(self.high_watermark)),
             "log_start": self.log.start(),
             "producers": producers.collect::<Value>(),
         })

@@ -358,7 +358,7 @@ impl Cluster {
             current_leader_epoch: Some(replica.leader_epoch()),
             last_fetched_epoch: replica.log().latest_epoch(),
             max_bytes: u32::MAX,
-            log_start: 0,
+            log_start: Offset::ZERO,
             is_idle: false,
         }
     }
@@ -380,7 +380,7 @@ impl Cluster {
                 let replica = &mut self.node(follower).replica;
                 let to = replica.truncation_offset(at);
                 replica.truncate_to(to, 0);
-                told["follower_truncates_to"] = to.into();
+                told["follower_truncates_to"] = to.0.into();
                 told
             }
             Ok(Readable::UpTo(up_to)) => {

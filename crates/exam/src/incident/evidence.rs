@@ -3,7 +3,7 @@
 use super::IncidentRun;
 use super::readings::{Change, LOG_S, RECENT_S, Readings};
 use super::run::LogLine;
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, OffsetSpan};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{GroupHistory, SpanEnd};
@@ -91,7 +91,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     };
     let lag = end
         .zip(partition.committed)
-        .map(|(end, committed)| end.saturating_sub(committed));
+        .map(|(end, committed)| end.since(committed));
     // A member that was removed still believes that it has its partitions, but the tool asks the coordinator.
     // So use the open span of ownership in the history, which ends when the member is removed.
     let spans = topic.history().into_iter().flat_map(GroupHistory::spans);
@@ -99,9 +99,9 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let owner = open.find(|span| span.partition.index == partition.index);
     vec![
         format!("{}-{}", topic.topic().name, partition.index),
-        or_dash(partition.committed),
-        or_dash(end),
-        or_dash(lag),
+        or_dash(partition.committed.map(|offset| offset.0)),
+        or_dash(end.map(|offset| offset.0)),
+        or_dash(lag.map(OffsetSpan::offsets)),
         or_dash(owner.map(|span| span.consumer.into())),
     ]
 }

@@ -70,7 +70,7 @@ impl LogLine {
         Some(match event.fact {
             Fact::AttemptFailed { partition, offset, .. } => Self::Failed {
                 partition: partition.index,
-                offset,
+                offset: offset.0,
             },
             Fact::ConsumerClosed => Self::Stopped,
             Fact::ConsumerStarted => Self::Started,

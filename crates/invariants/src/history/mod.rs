@@ -19,7 +19,7 @@ use numbering::SequenceTracker;
 use offsets::GroupOffsets;
 pub(crate) use partition::PartitionHistory;
 use partitura_engine::base::{
-    BrokerId, ErrorCode, EventId, GroupId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId,
+    BrokerId, ErrorCode, EventId, GroupId, LeaderEpoch, MetadataOffset, NodeId, NodeSet, Offset, PartitionId,
 };
 use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
@@ -52,7 +52,7 @@ pub(super) struct History {
     numbering: SequenceTracker,
     offsets: GroupOffsets,
     shares: ShareHistory,
-    image_version: (u8, Offset),
+    image_version: (u8, MetadataOffset),
     image_changed: bool,
     /// Whether a paused process has resumed in the last step. Such a process handles many inputs in one step.
     has_resumed: bool,
@@ -317,7 +317,7 @@ impl History {
             (
                 Fact::PositionSet {
                     partition,
-                    offset: 1..,
+                    offset: Offset(1..),
                     why: PositionWhy::Reset | PositionWhy::Seek,
                 },
                 _,
@@ -536,7 +536,7 @@ impl History {
             && let Some(leader) = successor(world, id, now.epoch)
         {
             // A replica that is new or was restarted is checked from its start.
-            let checked_to = change.before.map_or(0, |before| before.high_watermark);
+            let checked_to = change.before.map_or(Offset::ZERO, |before| before.high_watermark);
             partition.note_divergence(replica, checked_to, leader, world.now());
         }
         // So is a transaction marker that the cleaner removed before this replica could fetch it.

@@ -8,6 +8,7 @@ use partitura_engine::log::{BATCHES_KEPT, LogEntry};
 use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
+use smart_default::SmartDefault;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Tracks the sequence numbers of idempotent producers, and the cases in which Kafka itself does not recognize a
@@ -48,11 +49,12 @@ pub(crate) struct SequenceTracker {
     pub(crate) committed: Vec<(PartitionId, LogEntry, Follows)>,
 }
 
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct ProducerHistory {
     /// The producer id and epoch of the producer's last committed batch.
     id_and_epoch: Option<(ProducerId, ProducerEpoch)>,
     /// The base offset of the producer's last committed batch.
+    #[default(Offset::ZERO)]
     last_offset: Offset,
     /// Whether the batches of the current producer epoch are [`Follows::Unchecked`].
     unchecked: bool,
@@ -141,7 +143,7 @@ impl SequenceTracker {
                 let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));
                 let history = partitions.get(&partition);
                 if history.is_some_and(|history| history.committed().iter().any(is_failed_batch))
-                    || replicas.any(|replica| replica.log.entries_from(0).any(is_failed_batch))
+                    || replicas.any(|replica| replica.log.entries_from(Offset::ZERO).any(is_failed_batch))
                 {
                     self.producers.entry((partition, event.node)).or_default().was_too_old = true;
                 }
@@ -191,7 +193,8 @@ impl SequenceTracker {
         let offset = batches[index].base_offset;
         let later = &batches[index + 1..];
 
-        let offset_in = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
+        let offset_in =
+            |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(Offset::ZERO);
         // A snapshot keeps only the last batch of a producer, so this batch is gone if the next one was in the log when
         // the replica last loaded a snapshot. Compaction can remove an earlier batch too.
         let is_replaced = |next: &&LogEntry| {

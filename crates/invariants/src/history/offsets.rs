@@ -31,7 +31,10 @@ impl GroupOffsets {
 
     fn apply(&mut self, entry: &LogEntry) {
         for (group, partition, offset) in offsets_in(entry) {
-            let (written_at, latest) = self.latest.entry((group.clone(), partition)).or_default();
+            let (written_at, latest) = self
+                .latest
+                .entry((group.clone(), partition))
+                .or_insert((Offset::ZERO, None));
             if *written_at <= entry.base_offset {
                 *written_at = entry.base_offset;
                 latest.clone_from(&offset);

@@ -55,8 +55,8 @@ impl PartitionHistory {
             cut: false,
             has_lost: false,
             unseen: None,
-            deleted_before: 0,
-            delete_requested_before: 0,
+            deleted_before: Offset::ZERO,
+            delete_requested_before: Offset::ZERO,
             has_missed_marker: false,
             is_deleted: false,
             epoch: 0,
@@ -99,7 +99,7 @@ impl PartitionHistory {
 
     /// The offset after the last committed record.
     pub(crate) fn committed_end(&self) -> Offset {
-        self.committed.last().map_or(0, LogEntry::end_offset)
+        self.committed.last().map_or(Offset::ZERO, LogEntry::end_offset)
     }
 
     /// Whether committed records were lost in the last step, which Kafka allowed.
@@ -175,7 +175,7 @@ impl PartitionHistory {
 
     /// Returns how many committed batches, counted from the first, the replica's log agrees with.
     pub(crate) fn agreed_with(&self, replica: &Replica) -> usize {
-        let mut theirs = replica.log.entries_from(0).peekable();
+        let mut theirs = replica.log.entries_from(Offset::ZERO).peekable();
         let agrees = |ours: &&LogEntry| {
             while theirs.next_if(|entry| entry.end_offset() <= ours.base_offset).is_some() {}
             self.has_or_removed(theirs.peek().copied(), ours, replica)

@@ -1,7 +1,7 @@
 //! The durability guarantee of a partition: when Kafka may lose committed records.
 
 use crate::Waiver;
-use partitura_engine::base::{BrokerId, BrokerSet, Offset};
+use partitura_engine::base::{BrokerId, BrokerSet, MetadataOffset};
 
 /// The durability guarantee of a partition: whether committed records may be lost, by Kafka's own rules.
 ///
@@ -29,7 +29,7 @@ pub(crate) struct DurabilityGuarantee {
     disk_lost: Option<Waiver>,
     /// The waiver and the end offset of the metadata log, if leader and controller may have disagreed since all
     /// replicas were last caught up.
-    suspended: Option<(Waiver, Offset)>,
+    suspended: Option<(Waiver, MetadataOffset)>,
     /// The waiver that has ended the guarantee for good: after an unclean election, or when committed records were lost
     /// while the guarantee did not hold.
     void: Option<Waiver>,
@@ -73,12 +73,12 @@ impl DurabilityGuarantee {
     }
 
     /// Suspends the guarantee until all replicas are caught up, and have applied the metadata log up to `known_at`.
-    pub(super) fn suspend(&mut self, why: Waiver, known_at: Offset) {
+    pub(super) fn suspend(&mut self, why: Waiver, known_at: MetadataOffset) {
         self.suspended = Some((why, known_at));
     }
 
     /// The metadata offset that each replica must have applied before the guarantee is restored.
-    pub(super) fn known_at(&self) -> Offset {
+    pub(super) fn known_at(&self) -> MetadataOffset {
         self.suspended.map_or(0, |(_, known_at)| known_at)
     }
 

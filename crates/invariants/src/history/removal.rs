@@ -89,7 +89,7 @@ impl Removal {
     fn note_keys(&mut self, entry: &LogEntry) {
         for (index, (offset, _)) in entry.records().enumerate() {
             if let Some(key) = Key::from_record(entry, index) {
-                let latest = self.latest.entry(key).or_default();
+                let latest = self.latest.entry(key).or_insert(Offset::ZERO);
                 *latest = offset.max(*latest);
             }
         }

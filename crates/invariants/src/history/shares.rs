@@ -34,7 +34,7 @@ impl ShareHistory {
                 let offsets = fact.first..fact.first + u64::from(fact.records);
                 self.member(fact.member)
                     .given_up
-                    .extend(offsets.map(|offset| (fact.partition, offset)));
+                    .extend(offsets.start.until(offsets.end).map(|offset| (fact.partition, offset)));
             }
             _ => {}
         }

@@ -18,7 +18,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         if !context.count_unless_waived(history.transaction_waiver()) {
             continue;
         }
-        for offset in offsets {
+        for offset in offsets.start.until(offsets.end) {
             // Offsets without a record, such as markers and compacted gaps, have nothing to check.
             let Some(entry) = history
                 .committed_at(offset)
@@ -44,6 +44,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
 #[cfg(test)]
 mod tests {
     use crate::tests::TestCluster;
+    use partitura_engine::base::Offset;
     use partitura_engine::wire::IsolationLevel;
 
     #[test]
@@ -54,7 +55,7 @@ mod tests {
             setup.groups[0].consumer.isolation = IsolationLevel::ReadCommitted;
         });
         let record = cluster.record();
-        cluster.process(cluster.reader().0, 0, record.subject, record.sequence);
+        cluster.process(cluster.reader().0, Offset::ZERO, record.subject, record.sequence);
         assert_eq!(cluster.violation(), Some("aborted-stays-unread"));
     }
 }

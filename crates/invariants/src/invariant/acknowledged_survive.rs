@@ -130,7 +130,7 @@ mod tests {
         let partition = cluster.partition();
         let word = Fact::BatchAcknowledged {
             partition,
-            base_offset: 1_000_000,
+            base_offset: Offset(1_000_000),
             records: 1,
             ordinal: 1_000_000,
         };

@@ -204,7 +204,7 @@ fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
         }) = trace.get(committed.cause).map(|cause| cause.fact)
     {
         // Looks back for the appends that lie between the previous high watermark and this one.
-        let mut previous_high_watermark = 0;
+        let mut previous_high_watermark = Offset::ZERO;
         for event in trace
             .before(committed.cause)
             .rev()

@@ -207,7 +207,7 @@ impl Invariant for Rule {
                     "{} has committed {} of {name}, after {}",
                     commit.group,
                     commit.offset,
-                    commit.before.unwrap_or(0)
+                    commit.before.unwrap_or(Offset::ZERO)
                 );
                 return Err(InvariantError::at(commit.event, message));
             }
@@ -219,20 +219,21 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use crate::tests::TestCluster;
+    use partitura_engine::base::Offset;
 
     #[test]
     fn a_commit_that_goes_back_is_noticed() {
         let mut cluster = TestCluster::healthy();
         assert_eq!(cluster.violation(), None);
-        cluster.committed(2);
+        cluster.committed(Offset(2));
         assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     /// A cluster whose reader has committed and reads from offset 40.
     fn reads_on() -> TestCluster {
         let mut cluster = TestCluster::healthy();
-        cluster.set_to(40);
-        cluster.committed(40);
+        cluster.set_to(Offset(40));
+        cluster.committed(Offset(40));
         assert_eq!(cluster.violation(), None);
         cluster
     }
@@ -240,40 +241,40 @@ mod tests {
     #[test]
     fn a_consumer_that_seeks_back_may_commit_an_earlier_offset_once() {
         let mut cluster = reads_on();
-        cluster.set_to(30);
-        cluster.committed(32);
+        cluster.set_to(Offset(30));
+        cluster.committed(Offset(32));
         assert_eq!(cluster.violation(), None);
-        cluster.committed(31);
+        cluster.committed(Offset(31));
         assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_consumer_that_seeks_twice_may_commit_both_offsets() {
         let mut cluster = reads_on();
-        cluster.set_to(50);
-        cluster.set_to(30);
-        cluster.committed(50);
-        cluster.committed(30);
+        cluster.set_to(Offset(50));
+        cluster.set_to(Offset(30));
+        cluster.committed(Offset(50));
+        cluster.committed(Offset(30));
         assert_eq!(cluster.violation(), None);
-        cluster.committed(29);
+        cluster.committed(Offset(29));
         assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_commit_before_the_seek_is_noticed() {
         let mut cluster = reads_on();
-        cluster.set_to(30);
-        cluster.committed(29);
+        cluster.set_to(Offset(30));
+        cluster.committed(Offset(29));
         assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 
     #[test]
     fn a_consumer_that_seeks_forward_may_not_commit_an_earlier_offset() {
         let mut cluster = reads_on();
-        cluster.set_to(50);
-        cluster.committed(52);
+        cluster.set_to(Offset(50));
+        cluster.committed(Offset(52));
         assert_eq!(cluster.violation(), None);
-        cluster.committed(51);
+        cluster.committed(Offset(51));
         assert_eq!(cluster.violation(), Some("commits-go-forward"));
     }
 }

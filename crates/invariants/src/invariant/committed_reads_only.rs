@@ -43,13 +43,13 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
 #[cfg(test)]
 mod tests {
     use crate::tests::TestCluster;
-    use partitura_engine::base::NodeId;
+    use partitura_engine::base::{NodeId, Offset};
 
     #[test]
     fn a_read_of_uncommitted_records_is_noticed() {
         let mut cluster = TestCluster::healthy();
         let subject = cluster.record().subject;
-        cluster.process(NodeId::Consumer(1), 1_000_000, subject, 1);
+        cluster.process(NodeId::Consumer(1), Offset(1_000_000), subject, 1);
         assert_eq!(cluster.violation(), Some("committed-reads-only"));
     }
 }

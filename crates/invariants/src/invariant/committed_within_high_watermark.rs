@@ -28,7 +28,7 @@ impl Invariant for Rule {
                 && let Some(group) = context.world.group_of(event.node)
                 && context.history.script().has_moved(group)
             {
-                let furthest = self.set_to.entry(partition).or_default();
+                let furthest = self.set_to.entry(partition).or_insert(Offset::ZERO);
                 *furthest = offset.max(*furthest);
             }
             let Fact::OffsetCommitted { partition, offset, .. } = event.fact else {
@@ -37,7 +37,7 @@ impl Invariant for Rule {
             let end = context
                 .history
                 .partition(partition)
-                .map_or(0, PartitionHistory::committed_end);
+                .map_or(Offset::ZERO, PartitionHistory::committed_end);
             let was_moved_beyond_end =
                 offset > end && self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to);
             let moved = was_moved_beyond_end.then_some(Waiver::Moved);

@@ -20,7 +20,9 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         // `before` and `now` are the replica's state around this step. Unless retention or the cleaner has rewritten
         // the log, only newly replicated batches need a check.
         let checked = change.before.filter(|before| before.rewrites == now.rewrites);
-        let from = checked.map_or(0, |before| before.end).max(history.deleted_before());
+        let from = checked
+            .map_or(Offset::ZERO, |before| before.end)
+            .max(history.deleted_before());
         for entry in history.committed_between(from.max(now.start), now.end) {
             let stored = stored_at(replica, entry.base_offset);
             let size = |entry: &LogEntry| (entry.batch.len(), entry.batch.marker());

@@ -4,6 +4,7 @@ use crate::{CheckContext, Invariant, InvariantError, PartitionHistory, Waiver};
 use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{Consumer, TruncationDetection};
 use partitura_engine::trace::{Event, Fact, PositionWhy};
+use smart_default::SmartDefault;
 use std::collections::BTreeMap;
 
 /// **A consumer does not silently continue after lost records**: if an unclean election has replaced records that it
@@ -20,9 +21,10 @@ pub(super) struct Rule {
 }
 
 /// A consumer's progress in a partition since its position was last set.
-#[derive(Debug, Default)]
+#[derive(Debug, SmartDefault)]
 struct ReaderProgress {
     /// The offset after the last fetched record.
+    #[default(Offset::ZERO)]
     fetched: Offset,
     /// Leader epoch of the last fetched record.
     epoch: Option<LeaderEpoch>,
@@ -33,6 +35,7 @@ struct ReaderProgress {
     resumed: Option<(Offset, LeaderEpoch)>,
     /// The offset at which the consumer continued after it detected a truncation. Earlier records had already been
     /// polled, and are still processed.
+    #[default(Offset::ZERO)]
     continued_at: Offset,
 }
 
@@ -41,7 +44,7 @@ impl ReaderProgress {
     /// have one of those records at the same offset by chance, from an earlier attempt of its producer.
     fn is_of_former_log(&self, history: &PartitionHistory) -> bool {
         let Some(epoch) = self.epoch else { return false };
-        let epoch_before = |end: Offset| Some(history.committed_at(end.checked_sub(1)?)?.leader_epoch);
+        let epoch_before = |end: Offset| Some(history.committed_at(end.previous()?)?.leader_epoch);
         match epoch_before(self.fetched) {
             Some(there) => there < epoch,
             // The former log was longer than the new one.
@@ -308,7 +311,7 @@ mod tests {
             let (reader, end) = cluster.reader();
             let batches = cluster.batches(cluster.leader());
             let mut records = batches.iter().flat_map(|entry| entry.batch.records());
-            let last = records.nth(end as usize - 1).expect("it was processed");
+            let last = records.nth(end.0 as usize - 1).expect("it was processed");
             let processed = |offset, sequence| Fact::RecordProcessed {
                 partition,
                 offset,
@@ -318,7 +321,7 @@ mod tests {
             };
             let fetched = Fact::RecordsFetched {
                 partition,
-                base_offset: end - set_back,
+                base_offset: end - set_back.0,
                 records: 1,
             };
             cluster.claim(reader, processed(end - 2, u32::MAX));
@@ -326,8 +329,8 @@ mod tests {
             cluster.claim(reader, processed(end - 1, last.sequence));
             cluster.finding(&mut Rule::default())
         };
-        let found = finding(0).expect("it reads on behind a record that is not there");
+        let found = finding(Offset::ZERO).expect("it reads on behind a record that is not there");
         assert!(found.contains("is not there any more"), "{found}");
-        assert_eq!(finding(1), None);
+        assert_eq!(finding(Offset(1)), None);
     }
 }

@@ -44,14 +44,14 @@ impl GroupInvariant for Rule {
 mod tests {
     use super::*;
     use crate::tests::TestCluster;
-    use partitura_engine::base::NodeId;
+    use partitura_engine::base::{NodeId, Offset};
 
     #[test]
     fn a_missing_effect_is_noticed() {
         let mut cluster = TestCluster::with(|setup| setup.groups[0].downstream.dedup = true);
         assert_eq!(cluster.finding_of_group(&mut Rule::default()), None);
         let subject = cluster.record().subject;
-        cluster.process(NodeId::Consumer(1), 0, subject, 1_000_000);
+        cluster.process(NodeId::Consumer(1), Offset::ZERO, subject, 1_000_000);
         let broken = cluster.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 repeated"), "{broken}");
     }

@@ -33,7 +33,7 @@ mod tests {
     fn a_high_watermark_that_goes_back_is_noticed() {
         let mut cluster = TestCluster::healthy();
         let leader = cluster.leader();
-        cluster.replica(leader).high_watermark -= 1;
+        cluster.replica(leader).high_watermark.0 -= 1;
         assert_eq!(cluster.violation(), Some("high-watermark-monotonic"));
     }
 
@@ -41,7 +41,7 @@ mod tests {
     fn the_high_watermark_of_a_follower_may_go_back() {
         let mut cluster = TestCluster::healthy();
         let follower = cluster.follower();
-        cluster.replica(follower).high_watermark -= 1;
+        cluster.replica(follower).high_watermark.0 -= 1;
         assert_eq!(cluster.violation(), None);
     }
 }

@@ -118,7 +118,12 @@ mod tests {
         let entries = cluster.batches(cluster.leader());
         let records: Vec<(Offset, Record)> = entries
             .iter()
-            .flat_map(|entry| (entry.base_offset..).zip(entry.batch.records().iter().copied()))
+            .flat_map(|entry| {
+                entry
+                    .base_offset
+                    .until(Offset::MAX)
+                    .zip(entry.batch.records().iter().copied())
+            })
             .collect();
         let is_followed = |(offset, record): &&(Offset, Record)| {
             records

@@ -42,7 +42,7 @@ impl Invariant for Rule {
             let matched = self
                 .matched
                 .entry((broker, id))
-                .or_insert((!may_have_lost).then_some(0));
+                .or_insert((!may_have_lost).then_some(Offset::ZERO));
             // After a loss, a replica that changes its epoch or is in an old one may have records of a deposed leader.
             let is_new_epoch = change.before.is_none_or(|before| before.epoch != change.now.epoch);
             if may_have_lost && (is_new_epoch || change.now.epoch < history.epoch()) {
@@ -54,7 +54,7 @@ impl Invariant for Rule {
             context.count_unless_waived(waiver);
 
             // Checks only new records, and those that replaced truncated ones.
-            let from = matched.unwrap_or(0).min(replica.log.end());
+            let from = matched.unwrap_or(Offset::ZERO).min(replica.log.end());
             match mismatch(history, replica, from) {
                 None => *matched = Some(replica.high_watermark.min(replica.log.end())),
                 // An exempt replica may differ.

@@ -84,13 +84,13 @@ impl GroupInvariant for Rule {
 mod tests {
     use super::*;
     use crate::tests::TestCluster;
-    use partitura_engine::base::NodeId;
+    use partitura_engine::base::{NodeId, Offset};
 
     /// Processes a later record of the first subject: the next one for `ahead` 1.
     fn comes(cluster: &mut TestCluster, ahead: u32) {
         let subject = cluster.record().subject;
         let (done, _) = cluster.world.first().reads().merged_about(subject).unwrap();
-        cluster.process(NodeId::Consumer(1), 0, subject, done + ahead);
+        cluster.process(NodeId::Consumer(1), Offset::ZERO, subject, done + ahead);
     }
 
     #[test]

@@ -34,7 +34,7 @@ pub(super) struct Rule {
 
 impl Rule {
     fn mark_handled(&mut self, group: &GroupId, partition: PartitionId, from: Offset, to: Offset) {
-        let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
+        let narrow = |offset: Offset| u32::try_from(offset.0).unwrap_or(u32::MAX);
         let done = self.done.entry((group.clone(), partition)).or_default();
         done.add(narrow(from)..narrow(to));
     }
@@ -74,7 +74,7 @@ impl Rule {
         let reached = first
             .filter(|stretch| stretch.start == 0)
             .map_or(0, |stretch| stretch.end);
-        (u64::from(reached) < offset).then_some(reached.into())
+        Some(Offset(reached.into())).filter(|reached| *reached < offset)
     }
 
     fn check_commit(&self, commit: &Commit, context: &CheckContext) -> Result<(), InvariantError> {
@@ -157,7 +157,12 @@ impl Invariant for Rule {
                     partition,
                     offset,
                     why: PositionWhy::Reset | PositionWhy::Seek,
-                } => self.mark_handled(group, partition, 0, offset.min(may_skip_to(group, partition, context))),
+                } => self.mark_handled(
+                    group,
+                    partition,
+                    Offset::ZERO,
+                    offset.min(may_skip_to(group, partition, context)),
+                ),
                 _ => {}
             }
         }
@@ -181,7 +186,7 @@ impl Invariant for Rule {
             }
             // Count the commit as the reset that an administrator has requested, which may skip records.
             self.commits.excuse(&commit);
-            self.mark_handled(&commit.group, commit.partition, 0, commit.offset);
+            self.mark_handled(&commit.group, commit.partition, Offset::ZERO, commit.offset);
         }
         Ok(())
     }
@@ -197,7 +202,7 @@ fn may_skip_to(group: &str, partition: PartitionId, context: &CheckContext) -> O
     if starts_late || context.history.script().has_moved(group) || context.history.loss(partition).is_some() {
         return Offset::MAX;
     }
-    history.map_or(0, PartitionHistory::deleted_before)
+    history.map_or(Offset::ZERO, PartitionHistory::deleted_before)
 }
 
 /// All settings that the application behind a `group.id` has had.
@@ -223,7 +228,7 @@ mod tests {
     fn a_commit_past_an_unprocessed_record_is_noticed() {
         let mut cluster = TestCluster::healthy();
         assert_eq!(cluster.finding(&mut Rule::default()), None);
-        cluster.committed(1_000_000);
+        cluster.committed(Offset(1_000_000));
         let found = cluster.finding(&mut Rule::default());
         assert!(found.is_some_and(|found| found.contains("has committed 1000000 of")));
     }

@@ -122,7 +122,7 @@ impl Rule {
                 }
                 // The gaps (offsets without a record) found so far belong to the records in hand. The log may have
                 // others by now.
-                let own = (node, partition, 0)..=(node, partition, Offset::MAX);
+                let own = (node, partition, Offset::ZERO)..=(node, partition, Offset::MAX);
                 self.gaps_in_hand.retain(|gap, _| !own.contains(gap));
                 self.gaps_in_hand.extend(self.gaps.extract_if(own, |_, _| true));
             }
@@ -182,7 +182,7 @@ impl Rule {
                 base_offset,
                 records,
             } => {
-                for offset in base_offset..base_offset + u64::from(records) {
+                for offset in base_offset.until(base_offset + u64::from(records)) {
                     *self.unfinished.entry((node, partition, offset)).or_default() += 1;
                 }
                 return Ok(());
@@ -304,7 +304,7 @@ mod tests {
         let record = cluster.record();
         let skipped = Fact::RecordSkipped {
             partition,
-            offset: next + ahead,
+            offset: next + ahead.0,
             subject: record.subject,
             sequence: 1,
         };
@@ -314,17 +314,17 @@ mod tests {
     #[test]
     fn a_skipped_record_is_noticed() {
         let mut cluster = TestCluster::healthy();
-        skipped(&mut cluster, 0);
+        skipped(&mut cluster, Offset::ZERO);
         assert_eq!(cluster.violation(), None);
-        skipped(&mut cluster, 5);
+        skipped(&mut cluster, Offset(5));
         assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 
     #[test]
     fn a_record_that_ends_twice_is_noticed() {
         let mut cluster = TestCluster::healthy();
-        skipped(&mut cluster, 0);
-        skipped(&mut cluster, 0);
+        skipped(&mut cluster, Offset::ZERO);
+        skipped(&mut cluster, Offset::ZERO);
         assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 
@@ -345,7 +345,7 @@ mod tests {
                 sequence: 1,
             };
             let mut rule = Rule::default();
-            let facts = [truncated(5), polled, truncated(to), seek, polled, skipped];
+            let facts = [truncated(Offset(5)), polled, truncated(to), seek, polled, skipped];
             facts.into_iter().all(|fact| rule.check_in_order(node, fact).is_ok())
         };
 
@@ -354,13 +354,26 @@ mod tests {
             until_us: 0,
             why: PauseWhy::Stopped,
         };
-        for seek in [paused, Fact::SoughtBack { partition, offset: 5 }] {
+        for seek in [
+            paused,
+            Fact::SoughtBack {
+                partition,
+                offset: Offset(5),
+            },
+        ] {
             for to in [2, 8] {
-                assert!(may_continue_at(to, seek, 5));
-                assert!(!may_continue_at(to, seek, 6));
+                assert!(may_continue_at(Offset(to), seek, Offset(5)));
+                assert!(!may_continue_at(Offset(to), seek, Offset(6)));
             }
         }
-        assert!(!may_continue_at(2, Fact::SoughtBack { partition, offset: 6 }, 6));
+        assert!(!may_continue_at(
+            Offset(2),
+            Fact::SoughtBack {
+                partition,
+                offset: Offset(6)
+            },
+            Offset(6)
+        ));
     }
 
     #[test]
@@ -377,12 +390,18 @@ mod tests {
         };
         let fetched = Fact::RecordsFetched {
             partition,
-            base_offset: 5,
+            base_offset: Offset(5),
             records: 2,
         };
         let mut rule = Rule::default();
-        let results = [fetched, skipped(6), skipped(5), skipped(5), skipped(7)]
-            .map(|fact| rule.check_in_any_order(node, fact).is_ok());
+        let results = [
+            fetched,
+            skipped(Offset(6)),
+            skipped(Offset(5)),
+            skipped(Offset(5)),
+            skipped(Offset(7)),
+        ]
+        .map(|fact| rule.check_in_any_order(node, fact).is_ok());
         assert_eq!(results, [true, true, true, false, false]);
     }
 
@@ -416,7 +435,7 @@ mod tests {
             cluster.claim(node, fact);
         }
         assert_eq!(cluster.violation(), None);
-        skipped(&mut cluster, 1);
+        skipped(&mut cluster, Offset(1));
         assert_eq!(cluster.violation(), Some("one-end-for-each-record"));
     }
 

@@ -35,7 +35,7 @@ impl GroupInvariant for Rule {
 mod tests {
     use crate::tests::TestCluster;
     use partitura_engine::apps::workload::KeyRule;
-    use partitura_engine::base::NodeId;
+    use partitura_engine::base::{NodeId, Offset};
 
     #[test]
     fn a_record_missing_in_all_counts_is_noticed() {
@@ -46,7 +46,7 @@ mod tests {
             };
         });
         let record = cluster.record();
-        cluster.process(NodeId::Consumer(1), 0, record.subject, record.sequence);
+        cluster.process(NodeId::Consumer(1), Offset::ZERO, record.subject, record.sequence);
         assert_eq!(cluster.violation(), Some("partials-add-up"));
     }
 }

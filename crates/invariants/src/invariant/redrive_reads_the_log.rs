@@ -24,8 +24,13 @@ impl Rule {
         };
         for (id, _) in image.partitions_of(topic) {
             let replicas = focus.world().brokers().filter_map(|broker| broker.replica(id));
-            self.log_starts
-                .insert(id, replicas.map(|replica| replica.log.start()).min().unwrap_or(0));
+            self.log_starts.insert(
+                id,
+                replicas
+                    .map(|replica| replica.log.start())
+                    .min()
+                    .unwrap_or(Offset::ZERO),
+            );
         }
     }
 }
@@ -47,7 +52,7 @@ impl GroupInvariant for Rule {
                     ..
                 } if focus.is_of_group(event) => {
                     context.count_check();
-                    let start = self.log_starts.get(&partition).copied().unwrap_or(0);
+                    let start = self.log_starts.get(&partition).copied().unwrap_or(Offset::ZERO);
                     if offset < start {
                         let name = context.name_of(partition);
                         let message = format!("offset {offset} of {name} is redriven, but the log began at {start}");
@@ -81,7 +86,7 @@ mod tests {
             node,
             Fact::RecordSentOn {
                 partition,
-                offset: 4,
+                offset: Offset(4),
                 subject,
                 sequence: 1,
                 to: Destination::Main,
@@ -91,7 +96,7 @@ mod tests {
         );
 
         let mut rule = Rule::default();
-        rule.log_starts.insert(partition, 5);
+        rule.log_starts.insert(partition, Offset(5));
         assert!(
             cluster
                 .finding_of_group(&mut rule)

@@ -93,7 +93,7 @@ impl Rule {
                     // The records before the new position are never checked if the consumer starts at the end of the
                     // log, or if an action has moved the group.
                     if may_skip || context.history.script().has_moved(group.name()) {
-                        let next = self.next.entry(partition).or_default();
+                        let next = self.next.entry(partition).or_insert(Offset::ZERO);
                         *next = offset.max(*next);
                     }
                 }
@@ -104,7 +104,7 @@ impl Rule {
 
     /// Adds the input records that a commit of `offset` has passed to those that are owed a result.
     fn note_commit(&mut self, partition: PartitionId, offset: Offset, context: &CheckContext, focus: Focus) {
-        let next = self.next.entry(partition).or_default();
+        let next = self.next.entry(partition).or_insert(Offset::ZERO);
         let from = std::mem::replace(next, offset.max(*next));
         let Some(history) = context.history.partition(partition) else {
             return;

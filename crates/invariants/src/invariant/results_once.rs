@@ -72,7 +72,7 @@ impl Rule {
 
     fn read_input(&mut self, context: &CheckContext, focus: Focus) {
         for (id, history) in context.history.topic(&focus.topic().name) {
-            let from = self.read.insert(id, history.committed_end()).unwrap_or(0);
+            let from = self.read.insert(id, history.committed_end()).unwrap_or(Offset::ZERO);
             let batches = history.committed_between(from, Offset::MAX);
             for (offset, record) in batches.flat_map(LogEntry::records) {
                 let occurrences = self.inputs.entry((record.subject, record.sequence)).or_default();

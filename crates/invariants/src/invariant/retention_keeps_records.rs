@@ -1,6 +1,7 @@
 //! Records stay until their retention ends.
 
 use crate::{CheckContext, InvariantError, Waiver};
+use partitura_engine::base::Offset;
 
 /// **A replica's log start offset passes only committed records that may be deleted**: they are older than
 /// `retention.ms` by their timestamps, at least `retention.bytes` of later records remain, or an administrator has
@@ -19,7 +20,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
             return Err(InvariantError::new(message));
         }
 
-        let has_start_advanced = change.now.start > change.before.map_or(0, |before| before.start);
+        let has_start_advanced = change.now.start > change.before.map_or(Offset::ZERO, |before| before.start);
         // The history works out by itself how far retention and `delete-records` allow a deletion.
         let deletable_before = history.deleted_before();
         // A broker that has not learnt of the deletion finds the topic's segments gone from the remote store.
@@ -45,6 +46,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
 #[cfg(test)]
 mod tests {
     use crate::tests::TestCluster;
+    use partitura_engine::base::Offset;
     use partitura_engine::log::{MaxBytes, MaxMillis};
     use partitura_engine::setup::{Setup, parse_action};
 
@@ -52,7 +54,7 @@ mod tests {
     fn after_deleting(percent: u64, change: impl FnOnce(&mut Setup)) -> Option<&'static str> {
         let mut cluster = TestCluster::with(change);
         let log = &mut cluster.replica(cluster.leader()).log;
-        log.delete_records_before(log.end() * percent / 100);
+        log.delete_records_before(Offset(log.end().0 * percent / 100));
         cluster.violation()
     }
 

@@ -48,8 +48,8 @@ impl Rule {
         let Some(group) = self.group_of.get(index).copied() else {
             return Ok(());
         };
-        let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
-        for offset in fact.first..fact.first + u64::from(fact.records) {
+        let narrow = |offset: Offset| u32::try_from(offset.0).unwrap_or(u32::MAX);
+        for offset in fact.first.until(fact.first + u64::from(fact.records)) {
             let key = (event.node, group, fact.partition, offset);
             match fact.step {
                 ShareStep::Acquired => {
@@ -145,7 +145,7 @@ mod tests {
             step,
             member: NodeId::ShareConsumer(member),
             partition: cluster.partition(),
-            first: 900_000,
+            first: Offset(900_000),
             records: 2,
             delivery_count,
         })

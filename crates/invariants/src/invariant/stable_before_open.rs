@@ -1,6 +1,7 @@
 //! The last stable offset waits for open transactions.
 
 use crate::{CheckContext, InvariantError, Waiver};
+use partitura_engine::base::Offset;
 use partitura_engine::trace::Fact;
 
 /// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does.
@@ -31,7 +32,7 @@ pub(super) fn check(context: &CheckContext) -> Result<(), InvariantError> {
         {
             let stable = context
                 .replica(change.broker, id)
-                .map_or(0, |leader| leader.log.last_stable(leader.high_watermark));
+                .map_or(Offset::ZERO, |leader| leader.log.last_stable(leader.high_watermark));
             if applies() && stable > first {
                 return Err(InvariantError::new(format!(
                     "{}, and {} says that {stable} is stable",

@@ -4,7 +4,7 @@
 use super::draw::StormRng;
 use super::target::StormTarget;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
-use partitura_engine::base::{GroupIndex, Micros, NodeId, ServerAssignor};
+use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, ServerAssignor};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{GroupSetup, OF_CLASSIC_GROUPS, Setting, Setup};
@@ -200,7 +200,7 @@ impl Applications {
             rules.push(Poison {
                 what: PoisonTarget::Offset {
                     partition: self.draw.below(3) as u16,
-                    offset: self.draw.between(0, 200),
+                    offset: Offset(self.draw.between(0, 200)),
                 },
                 crash: self.draw.percent(15),
             });
@@ -212,7 +212,7 @@ impl Applications {
     fn add_rewind(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let at = self.moment(calm_us);
         let partition = self.draw.below(3) as u16;
-        let offset = self.draw.between(0, 300);
+        let offset = Offset(self.draw.between(0, 300));
         if self.draw.percent(50) {
             let to = match self.draw.below(4) {
                 0 => SeekTo::Earliest,
@@ -240,7 +240,7 @@ impl Applications {
         faults.push((at, resize(0)));
         let reset = match to {
             // One reset in eight deletes the group: a quarter go to an offset, and half of the offsets are odd.
-            ResetTo::Offset { offset, .. } if offset % 2 == 1 => Command::DeleteGroup { group: group.clone() },
+            ResetTo::Offset { offset, .. } if offset.0 % 2 == 1 => Command::DeleteGroup { group: group.clone() },
             to => Command::ResetOffsets {
                 group: group.clone(),
                 to,

@@ -174,7 +174,7 @@ fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
         if !topics.contains(&Some(history.topic())) {
             return None;
         }
-        gap_at_the_end(replica, replica.log.end().checked_sub(1)?, history)
+        gap_at_the_end(replica, replica.log.end().previous()?, history)
     })
 }
 
@@ -261,7 +261,7 @@ pub(super) fn work_done(world: &World) -> u64 {
             .iter()
             .filter(move |broker| !is_internal || !state.isr.contains(broker))
             .filter_map(|broker| world.broker_of(*broker)?.replica(*id));
-        replicas.map(|replica| replica.log.end())
+        replicas.map(|replica| replica.log.end().0)
     });
     let processed = world
         .topics()

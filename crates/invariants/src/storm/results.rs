@@ -21,7 +21,7 @@ type Totals = BTreeMap<(Timestamp, KeyId), u32>;
 /// The batches of a topic that are committed and not aborted.
 fn batches<'h>(topic: &'h str, history: &'h History) -> impl Iterator<Item = &'h LogEntry> {
     history.topic(topic).flat_map(|(_, own)| {
-        let all = own.committed_between(0, Offset::MAX);
+        let all = own.committed_between(Offset::ZERO, Offset::MAX);
         all.filter(|entry| !own.removal().is_aborted(entry))
     })
 }
@@ -72,7 +72,7 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
         results.sort_unstable();
         // The input records that the group must have received.
         let read = inputs().flat_map(|(_, own)| {
-            let all = own.committed_between(0, Offset::MAX);
+            let all = own.committed_between(Offset::ZERO, Offset::MAX);
             let read = all.filter(move |entry| !(has_read_committed && own.removal().is_aborted(entry)));
             // Compaction may remove a record before the group gets to it.
             read.flat_map(LogEntry::records)
@@ -103,7 +103,9 @@ fn deleted_after_failure(focus: Focus, history: &History) -> BTreeSet<RecordId> 
     for role in focus.group().side_roles() {
         for (_, partition) in history.topic(&focus.topic_for(role)) {
             let end = partition.deleted_before();
-            let records = partition.committed_between(0, end).flat_map(LogEntry::records);
+            let records = partition
+                .committed_between(Offset::ZERO, end)
+                .flat_map(LogEntry::records);
             let removed = records.filter(|(offset, _)| *offset < end);
             deleted.extend(removed.map(|(_, record)| (record.subject, record.sequence)));
         }

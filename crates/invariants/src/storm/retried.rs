@@ -58,8 +58,8 @@ fn unread_in_side_topic(world: &World, group: &str, by_position: bool) -> Option
         };
         let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
         // A group has nothing to commit for records that were deleted before it read them.
-        let start = leader_of(world, id).map_or(0, |replica| replica.log.start());
-        let is_committed = committed.unwrap_or(0).max(start) >= end;
+        let start = leader_of(world, id).map_or(Offset::ZERO, |replica| replica.log.start());
+        let is_committed = committed.unwrap_or(Offset::ZERO).max(start) >= end;
         if owned.processed < end || (!by_position && !is_committed) {
             return Some(format!(
                 "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",
@@ -81,7 +81,7 @@ fn leader_of(world: &World, id: PartitionId) -> Option<&Replica> {
 
 /// Returns the high watermark, or 0 without a leader. `unconverged` reports a missing leader before it gets here.
 fn end_of(world: &World, id: PartitionId) -> Offset {
-    leader_of(world, id).map_or(0, |replica| replica.high_watermark)
+    leader_of(world, id).map_or(Offset::ZERO, |replica| replica.high_watermark)
 }
 
 /// Describes the first share group of the topic that has unfinished records, or has never read a partition.

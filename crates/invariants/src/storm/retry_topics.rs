@@ -6,7 +6,7 @@ use super::draw::StormRng;
 use super::removals::{action, speed_up_cleanup};
 use super::retries::TOO_SMALL;
 use partitura_engine::apps::application::{ConsumerRole, RetryDelays};
-use partitura_engine::base::{GroupIndex, Micros};
+use partitura_engine::base::{GroupIndex, Micros, Offset};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 
@@ -27,7 +27,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
             for _ in 0..draw.small(0, 4) {
                 // One redrive in three sends all dead letters back (`None`), and the others only the one at this
                 // partition and offset.
-                let letter = (draw.small(0, 1).into(), draw.between(0, 8));
+                let letter = (draw.small(0, 1).into(), Offset(draw.between(0, 8)));
                 let redrive = Command::Redrive(draw.one_of(&[None, Some(letter), Some(letter)]));
                 faults.push((
                     draw.between(calm_us / 2, calm_us - 1),

@@ -4,7 +4,7 @@ use super::results::{unwritten, wrong_total};
 use crate::{Checker, Waiver};
 use partitura_engine::apps::application::{Guarantee, StreamOperation};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Database, OtherConsumer, ServiceWrites};
-use partitura_engine::base::{NodeId, System};
+use partitura_engine::base::{NodeId, Offset, System};
 use partitura_engine::command::Region;
 use partitura_engine::log::{Log, LogEntry, Record};
 use partitura_engine::setup::GroupSetup;
@@ -139,8 +139,11 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
     // Each offset of the input is a record to count, unless it is dropped.
     let to_count = |log: &Log| {
-        let dropped = log.entries_from(0).flat_map(LogEntry::records).filter(is_dropped);
-        log.end() - dropped.count() as u64
+        let dropped = log
+            .entries_from(Offset::ZERO)
+            .flat_map(LogEntry::records)
+            .filter(is_dropped);
+        log.end().0 - dropped.count() as u64
     };
     let records: u64 = focus.leaders_or_longest().map(|replica| to_count(replica.log())).sum();
 

@@ -66,7 +66,7 @@ impl LastingConditions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::base::{PartitionId, SECOND, TopicId};
+    use partitura_engine::base::{Offset, PartitionId, SECOND, TopicId};
 
     fn event(at: Micros, node: NodeId, fact: Fact) -> Event {
         Event {
@@ -107,7 +107,7 @@ mod tests {
         };
         let acknowledged = Fact::BatchAcknowledged {
             partition,
-            base_offset: 0,
+            base_offset: Offset::ZERO,
             records: 1,
             ordinal: 0,
         };

@@ -132,7 +132,7 @@ mod tests {
         };
         let fact = Fact::RecordProcessed {
             partition,
-            offset: id,
+            offset: Offset(id),
             subject,
             sequence,
             latency_us: 10,

@@ -1,5 +1,7 @@
 use super::*;
-use partitura_engine::base::{BrokerId, BrokerIds, BrokerSet, Dictionary, ErrorCode, NodeSet, PartitionId, TopicId};
+use partitura_engine::base::{
+    BrokerId, BrokerIds, BrokerSet, Dictionary, ErrorCode, NodeSet, Offset, PartitionId, TopicId,
+};
 use partitura_engine::command::{CommandFact, ProcessFault};
 use partitura_engine::trace::{Election, FenceWhy, Names, Sent, Trace};
 use partitura_engine::wire::Api;
@@ -59,7 +61,7 @@ fn fetch(response: bool) -> Fact {
         partition: Some(P2),
         more: 0,
         acks: None,
-        offset: 41,
+        offset: Offset(41),
         records: 0,
         error: ErrorCode::None,
         bytes: 0,

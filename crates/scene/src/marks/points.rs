@@ -3,7 +3,7 @@
 use super::StepMark;
 use crate::palette::Palette;
 use crate::target::Target;
-use partitura_engine::base::{BrokerId, Dictionary};
+use partitura_engine::base::{BrokerId, Dictionary, Offset};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};
@@ -86,7 +86,7 @@ pub fn resolve_highlights(
             lesson::Target::Producers | lesson::Target::Producer(_) => Some(Target::Producers),
             lesson::Target::Consumers | lesson::Target::Group => Some(Target::Group),
             lesson::Target::Consumer(number) => Some(Target::Consumer(*number)),
-            lesson::Target::Offset(partition, offset) => Some(Target::Offset(index_of(partition), *offset)),
+            lesson::Target::Offset(partition, offset) => Some(Target::Offset(index_of(partition), Offset(*offset))),
             lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
             _ => None,
         };

@@ -147,7 +147,7 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
         let offset = owned.processed.saturating_sub(10);
         entries.push(entry(
             format!("Ten records back in P{partition}"),
-            format!("seek(P{partition}, {}): it processes them again.", grouped(offset)),
+            format!("seek(P{partition}, {}): it processes them again.", grouped(offset.0)),
             MenuAction::Act(seek(SeekTo::Offset { partition, offset })),
         ));
     }
@@ -312,7 +312,7 @@ fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
         return None;
     }
     let offset = row.committed? + 1;
-    let title = format!("P{partition} to offset {}", grouped(offset));
+    let title = format!("P{partition} to offset {}", grouped(offset.0));
     let note = format!(
         "One record is skipped, committed lag {}.",
         compact_down(row.lag.saturating_sub(1))

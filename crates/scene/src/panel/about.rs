@@ -90,7 +90,7 @@ fn of_group(fact: &Fact) -> bool {
 mod tests {
     use super::*;
     use partitura_engine::apps::application::Destination;
-    use partitura_engine::base::{BrokerId, Dictionary, PartitionId};
+    use partitura_engine::base::{BrokerId, Dictionary, Offset, PartitionId};
     use partitura_engine::log::FailureWhy;
 
     #[test]
@@ -98,7 +98,7 @@ mod tests {
         let topic = TopicId(1);
         let fact = Fact::HighWatermarkMoved {
             partition: PartitionId { topic, index: 2 },
-            to: 7,
+            to: Offset(7),
         };
         let event = Event {
             id: 1,
@@ -124,7 +124,7 @@ mod tests {
             to: Destination::DeadLetters,
             why: FailureWhy::Poison,
             partition: PartitionId { topic, index: 2 },
-            offset: 9,
+            offset: Offset(9),
             subject: Dictionary::default().key("goal").unwrap(),
             sequence: 1,
         };

@@ -7,7 +7,7 @@ use crate::playing::WIDE;
 use crate::shown::ShownRun;
 use crate::topic_bar::TopicBar;
 use crate::views::log::writers::writers;
-use partitura_engine::base::{Assignment, BrokerId, MemberId, OffsetAndMetadata, PartitionId, Subscription};
+use partitura_engine::base::{Assignment, BrokerId, MemberId, Offset, OffsetAndMetadata, PartitionId, Subscription};
 use partitura_engine::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use partitura_engine::sim::{Selection, World};
 use partitura_engine::wire::*;
@@ -129,7 +129,7 @@ impl Live {
             member: "".into(),
             instance: None,
             generation: None,
-            offsets: vec![(self.partition(topic), OffsetAndMetadata::new(0, None))],
+            offsets: vec![(self.partition(topic), OffsetAndMetadata::new(Offset::ZERO, None))],
         }
     }
 
@@ -201,10 +201,10 @@ impl Live {
     fn fetch(&mut self, client_id: &str, partition: PartitionId) {
         let wanted = FetchPartition {
             partition,
-            fetch_offset: 0,
+            fetch_offset: Offset::ZERO,
             current_leader_epoch: None,
             last_fetched_epoch: None,
-            log_start: 0,
+            log_start: Offset::ZERO,
             max_bytes: 1_000_000,
             is_idle: false,
         };

@@ -12,7 +12,7 @@ use kafka_protocol::messages::{
     describe_producers_response as producers, describe_transactions_response as described,
     list_transactions_response as listed,
 };
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::log::{Marker, TransactionMetadata, TransactionState};
 use partitura_engine::wire::{AdminApi, ExternalRequest, WriteMarkersRequest, check_topic_name};
 
@@ -29,7 +29,7 @@ fn producers_of(topic: &str, index: i32, cx: &Context) -> Result<Vec<producers::
             .with_last_sequence(or_minus_one(state.last().map(|last| last.last_sequence)))
             .with_last_timestamp(cx.millis(Some(state.last_timestamp_us.cast_signed())))
             .with_coordinator_epoch(or_minus_one(state.coordinator_epoch))
-            .with_current_txn_start_offset(state.open_from.map_or(-1, u64::cast_signed))
+            .with_current_txn_start_offset(state.open_from.map_or(-1, Offset::signed))
     });
     Ok(all.collect())
 }

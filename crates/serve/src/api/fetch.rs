@@ -70,10 +70,10 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> TranslatedRe
         partitions.extend(topic.partitions.iter().map(|wanted| wire::FetchPartition {
             partition: cx.partition(id, wanted.partition),
             // A negative offset becomes one far beyond the end of any log, so that it is out of range, too.
-            fetch_offset: wanted.fetch_offset.try_into().unwrap_or(Offset::MAX / 2),
+            fetch_offset: Offset(wanted.fetch_offset.try_into().unwrap_or(u64::MAX / 2)),
             current_leader_epoch: optional(wanted.current_leader_epoch),
             last_fetched_epoch: optional(wanted.last_fetched_epoch),
-            log_start: 0,
+            log_start: Offset::ZERO,
             max_bytes: non_negative(wanted.partition_max_bytes),
             is_idle: false,
         }));
@@ -156,7 +156,7 @@ fn partition_data(
     if let Some(end) = fetched.diverging {
         data.diverging_epoch = EpochEndOffset::default()
             .with_epoch(end.epoch.cast_signed())
-            .with_end_offset(end.end_offset.cast_signed());
+            .with_end_offset(end.end_offset.signed());
     }
     if let ServedBy::PreferredReplica(broker) = fetched.served_by {
         data.preferred_read_replica = cx.node_id(broker);
@@ -164,12 +164,12 @@ fn partition_data(
     let aborted = fetched.aborted.iter().map(|aborted| {
         AbortedTransaction::default()
             .with_producer_id(aborted.producer_id.cast_signed().into())
-            .with_first_offset(aborted.first_offset.cast_signed())
+            .with_first_offset(aborted.first_offset.signed())
     });
     Ok(data
-        .with_high_watermark(fetched.high_watermark.cast_signed())
-        .with_last_stable_offset(fetched.last_stable.cast_signed())
-        .with_log_start_offset(fetched.log_start.cast_signed())
+        .with_high_watermark(fetched.high_watermark.signed())
+        .with_last_stable_offset(fetched.last_stable.signed())
+        .with_log_start_offset(fetched.log_start.signed())
         .with_aborted_transactions(Some(aborted.collect()))
         .with_records(Some(records.into())))
 }
@@ -240,7 +240,7 @@ pub(super) fn list_offsets(
                         error => error as i16,
                     })
                     .with_offset(if listed.error == ErrorCode::None {
-                        listed.offset.cast_signed()
+                        listed.offset.signed()
                     } else {
                         -1
                     })
@@ -285,7 +285,7 @@ pub(super) fn offset_for_leader_epoch(
                         .with_partition(wanted.partition)
                         .with_error_code(code(&answer))
                         .with_leader_epoch(or_minus_one(end.map(|end| end.epoch)))
-                        .with_end_offset(end.map_or(-1, |end| end.end_offset.cast_signed()))
+                        .with_end_offset(end.map_or(-1, |end| end.end_offset.signed()))
                 });
                 OffsetForLeaderTopicResult::default()
                     .with_partitions(partitions.collect())

@@ -13,7 +13,7 @@ use kafka_protocol::messages::{
     GroupId, OffsetCommitRequest, OffsetCommitResponse, OffsetDeleteRequest, OffsetDeleteResponse, OffsetFetchRequest,
     OffsetFetchResponse, TopicName,
 };
-use partitura_engine::base::{ErrorCode, OffsetAndMetadata, PartitionId};
+use partitura_engine::base::{ErrorCode, Offset, OffsetAndMetadata, PartitionId};
 use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 
 /// Collects the valid offsets of a client's commit into requests for the coordinator.
@@ -54,7 +54,7 @@ impl OffsetCommitBuilder {
     /// Adds an offset and returns 0. For an unknown partition or oversized metadata, returns the error code instead.
     pub(super) fn add(&mut self, partition: PartitionId, offset: i64, epoch: i32, metadata: Option<&str>) -> i16 {
         let committed = OffsetAndMetadata {
-            offset: offset.cast_unsigned(),
+            offset: Offset(offset.cast_unsigned()),
             leader_epoch: optional(epoch),
             metadata: metadata.filter(|text| !text.is_empty()).map(shared),
         };
@@ -247,7 +247,7 @@ fn offsets_of(
                 // No offset is committed, or the group has an error, which version 1 reports for each partition.
                 None => result.with_error_code(found.error as i16),
                 Some((_, own)) => result
-                    .with_committed_offset(own.offset.cast_signed())
+                    .with_committed_offset(own.offset.signed())
                     .with_committed_leader_epoch(or_minus_one(own.leader_epoch))
                     .with_metadata(Some(text(own.metadata.as_deref().unwrap_or_default()))),
             }

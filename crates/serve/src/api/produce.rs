@@ -172,10 +172,10 @@ fn fill(result: &mut PartitionProduceResponse, produced: &ProducedPartition, cx:
         .broker_of(cx.state.endpoint.broker)
         .and_then(|broker| broker.replica(produced.partition));
     let log = replica.map(Replica::log);
-    result.log_start_offset = log.map_or(-1, |log| log.start().cast_signed());
+    result.log_start_offset = log.map_or(-1, |log| log.start().signed());
     if produced.error == ErrorCode::None {
         let entry = log.and_then(|log| log.entries_from(produced.base_offset).next());
-        result.base_offset = produced.base_offset.cast_signed();
+        result.base_offset = produced.base_offset.signed();
         result.log_append_time_ms = cx.millis(entry.and_then(|entry| entry.batch.log_append_time()));
     }
 }

@@ -14,7 +14,7 @@ use kafka_protocol::messages::share_fetch_response::{AcquiredRecords, PartitionD
 use kafka_protocol::messages::{
     ShareAcknowledgeRequest, ShareAcknowledgeResponse, ShareFetchRequest, ShareFetchResponse,
 };
-use partitura_engine::base::{ErrorCode, PartitionId};
+use partitura_engine::base::{ErrorCode, Offset, PartitionId};
 use partitura_engine::wire::{self, AcknowledgeType, AcquireMode, ExternalRequest, SharePartitionResponse};
 use std::collections::BTreeMap;
 
@@ -218,11 +218,11 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
     let mut all: Vec<wire::AcknowledgementBatch> = Vec::new();
     for batch in batches {
         let types = &batch.acknowledge_types;
-        let mut first = batch.first_offset.cast_unsigned();
-        let last = batch.last_offset.cast_unsigned();
+        let mut first = Offset(batch.first_offset.cast_unsigned());
+        let last = Offset(batch.last_offset.cast_unsigned());
         let is_valid = (0..=batch.last_offset).contains(&batch.first_offset)
             && all.last().is_none_or(|before| before.last < first)
-            && (types.len() == 1 || types.len() as u64 == last - first + 1);
+            && (types.len() == 1 || types.len() as u64 == (last - first).offsets() + 1);
         if !is_valid {
             return Err(ResponseError::InvalidRequest);
         }
@@ -261,8 +261,8 @@ fn fill(data: &mut PartitionData, fetched: &SharePartitionResponse, cx: &mut Con
     data.records = Some(records.into());
     let acquired = fetched.acquired.iter().map(|range| {
         AcquiredRecords::default()
-            .with_first_offset(range.first.cast_signed())
-            .with_last_offset(range.last.cast_signed())
+            .with_first_offset(range.first.signed())
+            .with_last_offset(range.last.signed())
             .with_delivery_count(range.delivery_count.cast_signed())
     });
     data.acquired_records = acquired.collect();

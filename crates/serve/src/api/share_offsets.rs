@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
     AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse, DeleteShareGroupOffsetsRequest,
     DeleteShareGroupOffsetsResponse, DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse, TopicName,
 };
-use partitura_engine::base::{ErrorCode, TopicId};
+use partitura_engine::base::{ErrorCode, Offset, TopicId};
 use partitura_engine::wire::{AdminApi, ExternalRequest, ShareOffsetsRequest};
 
 /// Returns the id of the topic. Fails if the client is not authorized for `api` on it, or if it does not exist.
@@ -71,7 +71,7 @@ fn start_offsets(
             DescribeShareGroupOffsetsResponsePartition::default()
                 .with_partition_index(index)
                 .with_error_code(code(&allowed))
-                .with_start_offset(offsets.map_or(-1, |own| own.start.cast_signed()))
+                .with_start_offset(offsets.map_or(-1, |own| own.start.signed()))
                 .with_lag(offsets.map_or(-1, |own| own.lag.cast_signed()))
                 .with_leader_epoch(offsets.map_or(0, |own| own.leader_epoch.cast_signed()))
         });
@@ -97,7 +97,7 @@ pub(super) fn alter(
             let change = topic.and_then(|topic| match cx.partition(Some(topic), own.partition_index) {
                 UNKNOWN => Err(ErrorCode::UnknownTopicOrPartition),
                 // A negative offset becomes `None`, which deletes the state of the partition.
-                partition => Ok((partition, own.start_offset.try_into().ok())),
+                partition => Ok((partition, own.start_offset.try_into().ok().map(Offset))),
             });
             offsets.extend(change);
             AlterShareGroupOffsetsResponsePartition::default()

@@ -27,7 +27,7 @@ use kafka_protocol::messages::{
     DeleteTopicsRequest, DeleteTopicsResponse, ElectLeadersRequest, ElectLeadersResponse,
     ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse, TopicName,
 };
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::wire::{
     AdminApi, AdminRefusal, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_new_partitions,
     check_topic_config,
@@ -261,7 +261,7 @@ pub(super) fn delete_records(
         .flat_map(|topic| topic.partitions.iter().map(move |wanted| (topic, wanted)));
     let deletions = all.map(|(topic, wanted)| {
         // The offset -1 stands for the high watermark.
-        let before = (wanted.offset != -1).then_some(wanted.offset.cast_unsigned());
+        let before = (wanted.offset != -1).then_some(Offset(wanted.offset.cast_unsigned()));
         ExternalRequest::DeleteRecords((cx.partition(cx.topic(&topic.name), wanted.partition_index), before))
     });
     TranslatedRequest::new(Vec::from_iter(deletions), move |mut responses, _| {
@@ -274,7 +274,7 @@ pub(super) fn delete_records(
                     DeleteRecordsPartitionResult::default()
                         .with_partition_index(wanted.partition_index)
                         .with_error_code(code(&start))
-                        .with_low_watermark(start.map_or(-1, u64::cast_signed)),
+                        .with_low_watermark(start.map_or(-1, Offset::signed)),
                 );
             }
             response.topics.push(result);

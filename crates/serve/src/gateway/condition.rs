@@ -152,7 +152,7 @@ fn no_lag(group: &str, topic: Option<&str>, world: &World) -> Result<(), String>
         let log = leader(partition, world)?.log();
         let committed = group.committed(partition);
         // Without a commit, the whole log counts as unread.
-        let from: Offset = committed.unwrap_or(0).max(log.start());
+        let from: Offset = committed.unwrap_or(Offset::ZERO).max(log.start());
         let mut unread = log.entries_from(from);
         // Transaction markers and aborted records need not be read.
         let is_read = from >= log.end() || unread.all(|entry| entry.batch.is_control() || log.is_aborted(entry));

@@ -26,7 +26,7 @@ pub(crate) fn write_entry(
         Some(payload) => real(batch, payload.id, payloads)?,
         None => simulated(batch, world.dictionary(), payloads, millis)?,
     };
-    header.base_offset = entry.base_offset.cast_signed();
+    header.base_offset = entry.base_offset.signed();
     header.leader_epoch = entry.leader_epoch.cast_signed();
     if let Some(appended) = batch.log_append_time() {
         header.attributes |= BatchHeader::LOG_APPEND_TIME;

@@ -7,7 +7,7 @@ use kafka_protocol::messages::{self as m, JoinGroupResponse};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::command::Region;
 use partitura_run::projections::Projections;
-use partitura_run::projections::system::{Party, RecordFlow};
+use partitura_run::projections::system::Party;
 
 /// A cluster with five records, and what the picture knows of it.
 struct Watched {
@@ -91,7 +91,7 @@ impl Watched {
         let traffic = self.projections.system.of(Region::East);
         let partition = own.partitions.iter().next().unwrap();
         let passage = traffic.flow(Party::Group(own.group), *partition);
-        passage.map_or(0, RecordFlow::reached)
+        passage.map_or(0, |flow| flow.reached().0)
     }
 }
 

@@ -5,6 +5,7 @@ use crate::samples::with;
 use kafka_protocol::messages as m;
 use kafka_protocol::protocol::StrBytes;
 use kafka_protocol::records::Record;
+use partitura_engine::base::Offset;
 use partitura_serve::ActionError;
 
 /// The records that are stored twice, and the equal ones with the same timestamp and with a new one.
@@ -41,7 +42,7 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     );
     assert_eq!(
         (report.lost_records[0].offset, report.lost_records[0].key.as_deref()),
-        (1, Some("gone"))
+        (Offset(1), Some("gone"))
     );
 }
 

@@ -93,7 +93,10 @@ impl TopicBacklog {
             _ => events.resets.get(&id).copied().filter(|reset| *reset <= log.end()),
         };
         // A commit below the log's start leads to another reset, so it brings no skipped record back.
-        let resumes_at = committed.filter(|at| *at >= log.start()).or(reset).unwrap_or(0);
+        let resumes_at = committed
+            .filter(|at| *at >= log.start())
+            .or(reset)
+            .unwrap_or(Offset::ZERO);
         // The records from `first_waiting` on are still to be processed. Those from `first_uncommitted` on would be
         // read again after a crash.
         let first_waiting = position.unwrap_or(resumes_at);
@@ -132,7 +135,7 @@ impl TopicBacklog {
 fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
     match commit.leader_epoch.and_then(|epoch| log.end_offset_for(epoch)) {
         Some(epoch) => commit.offset.min(epoch.end_offset),
-        None if commit.offset > log.end() => 0,
+        None if commit.offset > log.end() => Offset::ZERO,
         None => commit.offset,
     }
 }
@@ -153,7 +156,7 @@ fn is_redriven(commit: Option<&OffsetAndMetadata>, offset: Offset) -> bool {
     let metadata = commit.and_then(|commit| commit.metadata.as_deref()).unwrap_or_default();
     let mut ranges = metadata.split(',').filter_map(|range| {
         let (first, last) = range.split_once('-')?;
-        Some(first.parse::<Offset>().ok()?..=last.parse().ok()?)
+        Some(first.parse::<u64>().ok()?..=last.parse().ok()?)
     });
-    ranges.any(|range| range.contains(&offset))
+    ranges.any(|range| range.contains(&offset.0))
 }

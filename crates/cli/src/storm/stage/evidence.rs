@@ -230,10 +230,15 @@ impl Evidence {
     fn read_lags(&self, focus: Focus) -> Vec<u64> {
         let lag = |id: PartitionId| {
             let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
-            let high_watermark = replicas.map(|replica| replica.high_watermark).max().unwrap_or(0);
+            let high_watermark = replicas
+                .map(|replica| replica.high_watermark)
+                .max()
+                .unwrap_or(Offset::ZERO);
             let committed = self.commits.get(&id).copied().flatten();
             // A group without a commit has all records ahead of it.
-            high_watermark.saturating_sub(self.position(focus, id).or(committed).unwrap_or(0))
+            high_watermark
+                .since(self.position(focus, id).or(committed).unwrap_or(Offset::ZERO))
+                .offsets()
         };
         partitions(focus).map(lag).collect()
     }

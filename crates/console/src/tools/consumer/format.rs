@@ -9,16 +9,18 @@ use partitura_engine::apps::consumer_app::PrintedRecords;
 use partitura_engine::base::{Offset, OffsetAndMetadata, PartitionId, ValueId};
 use partitura_engine::command::Fields;
 use partitura_engine::log::{CoordinatorRecord, LogEntry, Record, RetryHeaders};
+use smart_default::SmartDefault;
 
 pub(in crate::tools) const MADE_UP: &str =
     "The run's own records have only a size. In place of the value you see their subject and their number.";
 
 /// A record with its parts converted to text, ready for printing.
-#[derive(Default)]
+#[derive(SmartDefault)]
 pub(in crate::tools) struct FormattedRecord {
     /// The timestamp with its type, such as `CreateTime:1797530400000`.
     pub(in crate::tools) timestamp: String,
     partition: u16,
+    #[default(Offset::ZERO)]
     pub(in crate::tools) offset: Offset,
     /// The headers, each as `name:value`.
     pub(in crate::tools) headers: Vec<String>,
@@ -287,7 +289,7 @@ mod tests {
     #[test]
     fn a_commit_is_printed_with_its_metadata() {
         let committed = OffsetAndMetadata {
-            offset: 3,
+            offset: Offset(3),
             leader_epoch: None,
             metadata: Some(r#"a "b""#.into()),
         };

@@ -111,9 +111,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
                 None
             };
             let offset = group.committed(id);
-            let lag = end
-                .zip(offset)
-                .map(|(end, offset)| end.cast_signed() - offset.cast_signed());
+            let lag = end.zip(offset).map(|(end, offset)| end.signed() - offset.signed());
             let mut cells = row(&[
                 group.id(),
                 &partition.topic,

@@ -7,6 +7,7 @@ use crate::hash_order::TopicPartition;
 use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
 use crate::tools::uuid;
+use partitura_engine::base::Offset;
 use partitura_engine::server::share::{ShareGroup, ShareOffsets};
 use partitura_engine::wire::{AdminApi, OffsetSpec};
 
@@ -93,7 +94,7 @@ pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> O
     let Some((id, _)) = call.state(partition) else {
         return Ok(None);
     };
-    let end = call.list_offset(partition, OffsetSpec::Latest)?.unwrap_or(0);
+    let end = call.list_offset(partition, OffsetSpec::Latest)?.unwrap_or(Offset::ZERO);
     Ok(call.world().share_states().describe(id, &name.into(), end))
 }
 

@@ -9,7 +9,7 @@ use crate::clock;
 use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{JavaException, Outcome, Stop, usage};
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::command::{AdminCall, Fields};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
@@ -255,7 +255,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
     };
     let mut plan = Vec::new();
     for partition in partitions {
-        let offset_at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(u64::cast_signed));
+        let offset_at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(Offset::signed));
         let log_start = offset_at(OffsetSpec::Earliest)?.unwrap_or(0);
         let log_end = offset_at(OffsetSpec::Latest)?.unwrap_or(0);
         let current = match kind {
@@ -264,7 +264,7 @@ fn plan(call: &Call, group: &str, kind: GroupKind) -> Outcome<Vec<(TopicPartitio
                 .state(&partition)
                 .and_then(|(id, _)| consumer_group(call.world(), group)?.committed(id)),
         };
-        let current = current.map(u64::cast_signed);
+        let current = current.map(Offset::signed);
         let wanted = match scenario {
             "to-earliest" => log_start,
             "to-latest" => log_end,

@@ -13,6 +13,7 @@ use crate::hosts::BROKER_PORT;
 use crate::shell::Flags;
 use crate::subcommands::Syntax;
 use crate::thrown::{Outcome, Stop, usage};
+use partitura_engine::base::Offset;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::command::Fields;
 use partitura_engine::setup::Setting;
@@ -120,7 +121,7 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
         -2 => OffsetSpec::Earliest,
         millis => OffsetSpec::Since(crate::clock::timestamp(millis)),
     };
-    let offset = call.list_offset(&partition, spec)?.map_or(-1, u64::cast_signed);
+    let offset = call.list_offset(&partition, spec)?.map_or(-1, Offset::signed);
     call.out(&format!("{topic} [{index}] offset {offset}"));
     Ok(())
 }

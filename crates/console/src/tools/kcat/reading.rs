@@ -92,8 +92,8 @@ fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<
             .unwrap_or(end),
         (_, Ok(back @ ..0)) => end.saturating_sub(back.unsigned_abs()).max(start),
         // For an offset out of range, `auto.offset.reset` moves to the end.
-        (_, Ok(offset)) if !(start..end).contains(&offset.cast_unsigned()) => end,
-        (_, Ok(offset)) => offset.cast_unsigned(),
+        (_, Ok(offset)) if !(start..end).contains(&Offset(offset.cast_unsigned())) => end,
+        (_, Ok(offset)) => Offset(offset.cast_unsigned()),
         _ => {
             return Err(Stop::Unsupported(
                 "This -o takes beginning, end, an offset, -N, or s@TIME.".to_owned(),

@@ -3,6 +3,7 @@
 
 use crate::base::{Chunked, Intervals, LeaderEpoch, Offset, PartitionId, RecordId, RecordSet, ShortMap, TopicId};
 use crate::log::{Log, Record};
+use smart_default::SmartDefault;
 use std::iter::Sum;
 use std::ops::Range;
 
@@ -20,9 +21,10 @@ pub(crate) struct HandledRecords {
     changes: Chunked<RecordId>,
 }
 
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct HandledPartition {
     /// The offset that the group's last `auto.offset.reset` moved it to.
+    #[default(Offset::ZERO)]
     reset_to: Offset,
     done: Intervals,
     /// The offset range from the first to the last handled record of each leader epoch.
@@ -57,14 +59,16 @@ impl HandledRecords {
     /// Returns the offset at which the group starts while it has no committed offset: the target of its last
     /// `auto.offset.reset`, or 0.
     pub(crate) fn reset_to(&self, partition: PartitionId) -> Offset {
-        self.partitions.get(&partition).map_or(0, |handled| handled.reset_to)
+        self.partitions
+            .get(&partition)
+            .map_or(Offset::ZERO, |handled| handled.reset_to)
     }
 
     /// Marks a range of offsets as handled. `epoch` is the leader epoch in which their records were appended.
     pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
         let handled = self.partitions.or_default(partition);
         handled.done.add(narrow(offsets.start)..narrow(offsets.end));
-        let span = handled.epochs.or_default(epoch);
+        let span = handled.epochs.or_insert_with(epoch, || offsets.clone());
         let start = if span.is_empty() {
             offsets.start
         } else {
@@ -142,7 +146,9 @@ impl HandledRecords {
         let none = Intervals::default();
         all.add(0..narrow(next));
         let done = self.partitions.get(&partition).map_or(&none, |handled| &handled.done);
-        all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()
+        all.without(done)
+            .map(|gap| Offset(gap.start.into())..Offset(gap.end.into()))
+            .collect()
     }
 
     /// Returns the offset ranges at which the group has handled records that `log` does not have, for example after an
@@ -169,7 +175,7 @@ impl HandledRecords {
 
 /// Converts an offset to `u32`. All offsets of a run fit into 32 bits.
 pub(super) fn narrow(offset: Offset) -> u32 {
-    u32::try_from(offset).unwrap_or(u32::MAX)
+    u32::try_from(offset.0).unwrap_or(u32::MAX)
 }
 
 #[cfg(test)]
@@ -180,12 +186,18 @@ mod tests {
     fn offsets_passed_without_handling_are_gaps() {
         let partition = TopicId(0).partition_at(1);
         let mut handled = HandledRecords::default();
-        assert!(handled.gaps(partition, 0).is_empty(), "it has not begun");
-        handled.processed(partition, 0, 3..6);
-        handled.processed(partition, 0, 8..10);
-        assert_eq!(handled.gaps(partition, 9), [0..3, 6..8]);
-        assert!(handled.gaps(partition, 0).is_empty(), "it reads everything again");
-        handled.processed(partition, 0, 0..12);
-        assert!(handled.gaps(partition, 12).is_empty());
+        assert!(handled.gaps(partition, Offset::ZERO).is_empty(), "it has not begun");
+        handled.processed(partition, 0, Offset(3)..Offset(6));
+        handled.processed(partition, 0, Offset(8)..Offset(10));
+        assert_eq!(
+            handled.gaps(partition, Offset(9)),
+            [Offset(0)..Offset(3), Offset(6)..Offset(8)]
+        );
+        assert!(
+            handled.gaps(partition, Offset::ZERO).is_empty(),
+            "it reads everything again"
+        );
+        handled.processed(partition, 0, Offset::ZERO..Offset(12));
+        assert!(handled.gaps(partition, Offset(12)).is_empty());
     }
 }

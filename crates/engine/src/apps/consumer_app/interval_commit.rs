@@ -94,7 +94,7 @@ impl ConsumerApp {
     /// Returns the processed offset of each assigned partition where it differs from the committed offset.
     pub(super) fn uncommitted_offsets(&self) -> Vec<(PartitionId, Offset)> {
         let positioned = self.consumer.owned().filter(|owned| owned.has_position);
-        let moved = positioned.filter(|owned| owned.processed != owned.committed.unwrap_or(0));
+        let moved = positioned.filter(|owned| owned.processed != owned.committed.unwrap_or(Offset::ZERO));
         moved.map(|owned| (owned.partition, owned.processed)).collect()
     }
 }

@@ -5,7 +5,7 @@ use super::store::Windows;
 use super::{ConsumerApp, StateStore};
 use crate::apps::application::{Emit, RepartitionTopic, Restore, StreamOperation, StreamRefusal};
 use crate::apps::ctx::AppCtx;
-use crate::base::{BrokerId, Micros};
+use crate::base::{BrokerId, Micros, Offset};
 use crate::client::common::TopicReader;
 use crate::client::consumer::Protocol;
 use crate::trace::{Fact, FatalError};
@@ -88,7 +88,7 @@ impl ConsumerApp {
                 });
                 // A replay ends where processing resumes. Any later record would be applied twice.
                 let end = is_replay.then_some(owned.position);
-                restoring.reader.read(task, 0, end);
+                restoring.reader.read(task, Offset::ZERO, end);
             }
         }
 
@@ -250,7 +250,7 @@ impl ConsumerApp {
     pub fn restore_progress(&self) -> Option<(u64, u64)> {
         let cursors = self.state.restoring.as_ref()?.reader.cursors.iter();
         Some(cursors.fold((0, 0), |(read, all), cursor| {
-            (read + cursor.position, all + cursor.end.unwrap_or(0))
+            (read + cursor.position.0, all + cursor.end.map_or(0, |end| end.0))
         }))
     }
 }

@@ -100,7 +100,7 @@ impl TopicReader {
     /// Creates a reader for a topic with a single partition, which reads from the start to the current log end offset.
     pub(crate) fn to_the_end_of(topic: &str, bootstrap: Arc<[BrokerId]>) -> Self {
         let mut reader = Self::new(topic.into(), bootstrap, 1 << 20);
-        reader.read(0, 0, None);
+        reader.read(0, Offset::ZERO, None);
         reader
     }
 
@@ -209,7 +209,7 @@ impl TopicReader {
                 current_leader_epoch: Some(state.leader_epoch),
                 last_fetched_epoch: cursor.last_epoch,
                 max_bytes: self.max_bytes,
-                log_start: 0,
+                log_start: Offset::ZERO,
                 is_idle: false,
             };
             wanted.push((leader, fetch));
@@ -384,12 +384,12 @@ mod tests {
     fn without_records(high_watermark: Offset, log_end: Offset) -> FetchedPartition {
         FetchedPartition {
             partition: TopicId(1).partition_at(0),
-            fetch_offset: 0,
+            fetch_offset: Offset::ZERO,
             error: ErrorCode::None,
             high_watermark,
             last_stable: high_watermark,
             aborted: Vec::new(),
-            log_start: 0,
+            log_start: Offset::ZERO,
             log_end,
             entries: Vec::new(),
             diverging: None,
@@ -400,26 +400,26 @@ mod tests {
     #[test]
     fn it_waits_for_the_high_watermark_of_a_new_leader_but_not_for_lost_records() {
         let mut reader = TopicReader::to_the_end_of("changelog", [BrokerId(1)].into());
-        reader.take(&without_records(0, 26), &mut Vec::new(), 0);
+        reader.take(&without_records(Offset::ZERO, Offset(26)), &mut Vec::new(), 0);
         assert!(!reader.is_done());
-        reader.take(&without_records(0, 0), &mut Vec::new(), 0);
+        reader.take(&without_records(Offset::ZERO, Offset::ZERO), &mut Vec::new(), 0);
         assert!(reader.is_done());
     }
 
     #[test]
     fn it_goes_back_to_where_the_logs_diverge_and_reports_that_once() {
         let mut reader = TopicReader::to_the_end_of("changelog", [BrokerId(1)].into());
-        reader.read(0, 20, None);
+        reader.read(0, Offset(20), None);
         let cut = FetchedPartition {
-            fetch_offset: 20,
+            fetch_offset: Offset(20),
             diverging: Some(crate::log::EpochEnd {
                 epoch: 0,
-                end_offset: 10,
+                end_offset: Offset(10),
             }),
-            ..without_records(30, 30)
+            ..without_records(Offset(30), Offset(30))
         };
         reader.take(&cut, &mut Vec::new(), 0);
-        assert_eq!(reader.take_truncated(), [(0, 10)]);
+        assert_eq!(reader.take_truncated(), [(0, Offset(10))]);
         assert_eq!(reader.take_truncated(), []);
     }
 }

@@ -209,7 +209,11 @@ impl Fetcher {
 
             if fetch.next == fetch.entries.len() {
                 // The fetch may end with markers or aborted records, which the position has to pass too.
-                owned.skip_to(fetch.entries.last().map_or(0, LogEntry::end_offset), events, ctx);
+                owned.skip_to(
+                    fetch.entries.last().map_or(Offset::ZERO, LogEntry::end_offset),
+                    events,
+                    ctx,
+                );
                 self.completed.pop_front();
             }
         }
@@ -278,7 +282,7 @@ impl TopicPartitionState {
             fetch_offset: self.fetched,
             current_leader_epoch: Some(self.leader_epoch),
             last_fetched_epoch: if sends_epoch { self.last_epoch } else { None },
-            log_start: 0,
+            log_start: Offset::ZERO,
             max_bytes: config.max_partition_fetch_bytes,
             is_idle: self.knows_end && self.high_watermark == self.fetched && self.last_stable == self.fetched,
         }
@@ -485,7 +489,7 @@ impl Consumer {
         }
 
         let base_offset = first.base_offset.max(owned.fetched);
-        let records = u32::try_from(end - base_offset).unwrap_or(u32::MAX);
+        let records = (end - base_offset).to_u32();
         let fetch_event = ctx.record(Fact::RecordsFetched {
             partition: owned.id,
             base_offset,

@@ -81,22 +81,22 @@ impl TopicPartitionState {
             position_state: PositionState::Unknown,
             had_position: false,
             reset: None,
-            position: 0,
+            position: Offset::ZERO,
             position_epoch: None,
             last_epoch: None,
-            fetched: 0,
+            fetched: Offset::ZERO,
             record_bytes: 0,
-            processed: 0,
+            processed: Offset::ZERO,
             processed_epoch: None,
             is_sought_back: false,
-            before_poll: (0, None),
+            before_poll: (Offset::ZERO, None),
             skipped_from: None,
-            last_stable: 0,
+            last_stable: Offset::ZERO,
             knows_end: false,
             idle_since: None,
             committed: None,
             owes_commit: false,
-            high_watermark: 0,
+            high_watermark: Offset::ZERO,
             turn: 0,
             retry_at: 0,
             paused_until: 0,
@@ -105,7 +105,7 @@ impl TopicPartitionState {
 
     /// The number of offsets that are fetched, but that `poll()` has not returned yet.
     pub(super) fn buffered(&self) -> u64 {
-        self.fetched.saturating_sub(self.position)
+        self.fetched.since(self.position).offsets()
     }
 
     /// Sets the position to `offset`, without a leader epoch.
@@ -184,7 +184,7 @@ impl From<&TopicPartitionState> for OwnedPartition {
             read_replica: owned.read_replica(),
             high_watermark: owned.high_watermark,
             last_epoch: owned.last_epoch,
-            buffered: owned.fetched.saturating_sub(owned.processed),
+            buffered: owned.fetched.since(owned.processed).offsets(),
             since: owned.since,
             has_position: owned.position_state == PositionState::Known,
         }

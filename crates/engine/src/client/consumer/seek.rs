@@ -88,7 +88,7 @@ impl Consumer {
             self.fetcher.drop_buffered(slot);
             let owned = &mut self.fetcher.owned[slot];
             // The offset is only a placeholder: nothing is fetched while the position is unknown.
-            owned.seek(owned.committed.unwrap_or(0));
+            owned.seek(owned.committed.unwrap_or(Offset::ZERO));
             owned.position_state = PositionState::Unknown;
             owned.had_position = false;
             owned.owes_commit = false;

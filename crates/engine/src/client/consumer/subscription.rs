@@ -123,6 +123,6 @@ impl Consumer {
             IsolationLevel::ReadUncommitted => owned.high_watermark,
             IsolationLevel::ReadCommitted => owned.last_stable,
         };
-        Some(end.saturating_sub(owned.position))
+        Some(end.since(owned.position).offsets())
     }
 }

@@ -2,7 +2,7 @@
 
 use super::idempotence::ProducerIdAndEpoch;
 use super::{Caller, Producer};
-use crate::base::{BrokerId, ErrorCode, Micros};
+use crate::base::{BrokerId, ErrorCode, Micros, Offset};
 use crate::client::common::InFlightRequest;
 use crate::client::defaults::ClientLibrary;
 use crate::node::{ClientTimer, Ctx};
@@ -186,7 +186,7 @@ impl Producer {
             // If this was the transaction's request, it ends without a response body.
             self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {
-                let no_base_offset = 0;
+                let no_base_offset = Offset::ZERO;
                 self.complete(partition, batch, error, no_base_offset, ctx);
             }
         }

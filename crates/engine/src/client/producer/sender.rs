@@ -4,7 +4,7 @@ use super::Producer;
 use super::accumulator::Readiness;
 use super::availability::NodeLatencies;
 use super::queued_batch::QueuedBatch;
-use crate::base::{BrokerId, BrokerSet, Micros};
+use crate::base::{BrokerId, BrokerSet, Micros, Offset};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::{BatchWhy, Fact};
 use crate::wire::{Acks, ProduceRequest, RequestBody};
@@ -270,7 +270,7 @@ impl Producer {
             // There is no response: the client treats the batches as stored once the bytes are handed to the socket.
             // It never learns their base offset, so that is 0.
             for (partition, batch) in batches {
-                self.acknowledge(partition, &batch, 0, ctx);
+                self.acknowledge(partition, &batch, Offset::ZERO, ctx);
             }
         } else {
             self.sender.requests.push(SentBatches { correlation, batches });

@@ -3,7 +3,7 @@
 use super::Producer;
 use super::accumulator::Readiness;
 use super::queued_batch::QueuedBatch;
-use crate::base::ErrorCode;
+use crate::base::{ErrorCode, Offset};
 use crate::node::Ctx;
 
 impl Producer {
@@ -37,7 +37,7 @@ impl Producer {
                 // Close the batch without a sequence number, and handle the error like a response, which retries or
                 // fails the batch. An error has no base offset.
                 batch.build(ctx.me(), None);
-                self.complete(partition, batch, error, 0, ctx);
+                self.complete(partition, batch, error, Offset::ZERO, ctx);
             }
         }
     }

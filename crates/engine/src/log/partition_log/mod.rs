@@ -41,7 +41,7 @@ pub struct Log {
 
 impl Default for Log {
     fn default() -> Self {
-        Self::new(Arc::default(), 0)
+        Self::new(Arc::default(), Offset::ZERO)
     }
 }
 
@@ -69,10 +69,10 @@ impl Log {
             deleted: Vec::new(),
             start,
             end: start,
-            cleaned_to: 0,
-            gaps_before: 0,
+            cleaned_to: Offset::ZERO,
+            gaps_before: Offset::ZERO,
             rewrites: 0,
-            tiered_end: 0,
+            tiered_end: Offset::ZERO,
             epochs: LeaderEpochs::default(),
             producers: ProducerStates::default(),
             may_have_markers: false,
@@ -129,7 +129,7 @@ impl Log {
     pub fn records(&self) -> u64 {
         // Without gaps and markers, the count follows from the offsets. Counting would be slow for a long log.
         if self.gaps_before == 0 && !self.may_have_markers {
-            return self.end - self.start;
+            return (self.end - self.start).offsets();
         }
         self.entries.record_count_from(self.start)
     }
@@ -268,7 +268,7 @@ impl Log {
             }
             self.push(entry);
         }
-        u32::try_from(self.end - before).unwrap_or(u32::MAX)
+        (self.end - before).to_u32()
     }
 
     /// Shares memory with the log of another replica, where the two are equal. The content does not change.
@@ -282,7 +282,7 @@ impl Log {
         let durability = |log: &Self| (log.on_disk(now), log.write_back_us(now), log.unflushed());
         (self.start, self.end, &self.segments) == (other.start, other.end, &other.segments)
             && durability(self) == durability(other)
-            && self.scan_from(0).eq(other.scan_from(0))
+            && self.scan_from(Offset::ZERO).eq(other.scan_from(Offset::ZERO))
     }
 
     /// Whether [`Log::pack`] has any effect.
@@ -348,7 +348,7 @@ impl Log {
             .last()
             .map_or(last_roll, |offset| last_roll.max(*offset));
         let mut producers = self.snapshot.clone();
-        for entry in self.scan_between(0, latest) {
+        for entry in self.scan_between(Offset::ZERO, latest) {
             producers.note(&entry.batch, entry.base_offset);
         }
         // The replay so far stands for the snapshot, which holds only the last batch of each producer.

@@ -3,7 +3,7 @@
 use super::{Metric, MetricScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
-use crate::base::{BrokerId, KeyId, Micros, System};
+use crate::base::{BrokerId, KeyId, Micros, OffsetSpan, System};
 use crate::command::Region;
 use crate::log::Record;
 use crate::observe::{
@@ -256,9 +256,9 @@ impl Readings<'_> {
         let behind = self.leaders().flat_map(|leader| {
             let replicas = self.view().replicas.iter();
             let partition_replicas = replicas.filter(move |replica| replica.partition == leader.partition);
-            partition_replicas.map(move |replica| leader.log_end.saturating_sub(replica.log_end))
+            partition_replicas.map(move |replica| leader.log_end.since(replica.log_end))
         });
-        behind.max()
+        behind.max().map(OffsetSpan::offsets)
     }
 
     pub(super) fn ledger(&self) -> LedgerMetrics {

@@ -177,7 +177,7 @@ metrics! { |s|
     log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
         = s.logs(|leader| leader.log().bytes());
     only_in_memory (RunOrPartition) "records of the leader's log that are not on its disk yet"
-        = s.logs(|leader| leader.log().end() - leader.log().on_disk(s.focus.now()));
+        = s.logs(|leader| (leader.log().end() - leader.log().on_disk(s.focus.now())).offsets());
     events (Run) "events of the trace" = s.focus.trace().count();
     producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
     refused_requests (Run) "refused requests of administrators, for all topics" = s.focus.refused_requests();
@@ -206,7 +206,7 @@ metrics! { |s|
         = s.group().next().and_then(|row| row.owner).map(u64::from);
     read_replica (Partition, Broker) "id of the broker that the partition's owner fetches from; 0 for none"
         = s.read_replica().map(|broker| u64::from(s.view().broker_ids.of(broker)));
-    committed (Partition) "the group's committed offset" = s.group().next().and_then(|row| row.committed);
+    committed (Partition) "the group's committed offset" = s.group().next().and_then(|row| Some(row.committed?.0));
     auto_commits (Run) "commits that consumers made automatically" = s.reads().auto_commits;
     consumers (Run) "consumers that run"
         = s.view().consumers.iter().filter(|consumer| runs(consumer.process)).count() as u64;
@@ -238,10 +238,10 @@ metrics! { |s|
 
     // The cluster.
     partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;
-    log_end (Partition) "the leader's log end offset" = s.leaders().next().map(|replica| replica.log_end);
-    high_watermark (Partition) "the leader's high watermark" = s.leaders().next().map(|replica| replica.high_watermark);
+    log_end (Partition) "the leader's log end offset" = s.leaders().next().map(|replica| replica.log_end.0);
+    high_watermark (Partition) "the leader's high watermark" = s.leaders().next().map(|replica| replica.high_watermark.0);
     uncommitted (RunOrPartition) "records between high watermark and log end, at the leaders"
-        = s.leaders().map(|replica| replica.log_end.saturating_sub(replica.high_watermark)).sum::<u64>();
+        = s.leaders().map(|replica| replica.log_end.since(replica.high_watermark).offsets()).sum::<u64>();
     followers_behind (RunOrPartition) "records that the slowest follower is behind its leader" = s.followers_behind();
     in_sync (RunOrPartition) "replicas in the ISR, leaders included" = s.partitions(|row| row.isr.len() as u64);
     eligible (RunOrPartition) "replicas outside the ISR that may lead (KIP-966)"
@@ -276,12 +276,12 @@ metrics! { |s|
     active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
 
     // The logs of the leaders.
-    log_start (Partition) "the leader's log start offset" = s.log(|leader| leader.log().start());
+    log_start (Partition) "the leader's log start offset" = s.log(|leader| leader.log().start().0);
     segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
     bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
-        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().local_start()));
+        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| (leader.log().end() - leader.log().local_start()).offsets()));
     local_start (Partition) "the first offset on the leader's disk; earlier ones are only in the remote store"
-        = s.log(|leader| leader.log().local_start());
+        = s.log(|leader| leader.log().local_start().0);
     local_bytes (RunOrPartition, Bytes) "size of the segments on the leader's disk"
         = s.logs(|leader| leader.log().bytes());
     remote_bytes (RunOrPartition, Bytes) "size of the segments in the remote store" = s.remote_bytes();
@@ -292,9 +292,9 @@ metrics! { |s|
 
     // Transactions.
     last_stable (Partition) "the leader's last stable offset: read_committed consumers read up to it"
-        = s.log(|leader| leader.log().last_stable(leader.high_watermark()));
+        = s.log(|leader| leader.log().last_stable(leader.high_watermark()).0);
     unstable (RunOrPartition) "offsets between the last stable offset and the high watermark"
-        = s.logs(|leader| leader.high_watermark() - leader.log().last_stable(leader.high_watermark()));
+        = s.logs(|leader| (leader.high_watermark() - leader.log().last_stable(leader.high_watermark())).offsets());
     calls_threw (Run) "calls of producers with transactions that threw an exception, in all topics"
         = s.counters().thrown.values().sum::<u64>();
     written_by_applications (RunOrPartition) "records that consumers' applications wrote to the topic: results, and \

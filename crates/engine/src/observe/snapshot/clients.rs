@@ -84,7 +84,7 @@ impl Focus<'_> {
         let lag = |id| {
             // The lag counts from the committed offset, or without one from where the group has started to read.
             let start = self.lag_start(group.id(), id, group.committed(id));
-            self.readable_end(id).saturating_sub(start)
+            self.readable_end(id).since(start).offsets()
         };
         let state = match group.state() {
             GroupStateName::PreparingRebalance | GroupStateName::CompletingRebalance => ConsumerState::Joining,
@@ -121,7 +121,9 @@ impl Focus<'_> {
             let committed = self.committed_by(&consumer.config().group, group, owned.partition);
             // The lag counts from the committed offset, or without one from where `auto.offset.reset` has put the
             // group.
-            lag += high_watermark.saturating_sub(self.lag_start(&consumer.config().group, owned.partition, committed));
+            lag += high_watermark
+                .since(self.lag_start(&consumer.config().group, owned.partition, committed))
+                .offsets();
             // Until the consumer knows its position, show the committed offset, from which it will start.
             let processed = if owned.has_position {
                 owned.processed

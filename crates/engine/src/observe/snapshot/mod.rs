@@ -85,6 +85,9 @@ impl World {
             .brokers
             .iter()
             .filter_map(|(broker, _)| broker.replica(partition));
-        replicas.map(|replica| replica.high_watermark).max().unwrap_or(0)
+        replicas
+            .map(|replica| replica.high_watermark)
+            .max()
+            .unwrap_or(Offset::ZERO)
     }
 }

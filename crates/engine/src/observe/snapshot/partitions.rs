@@ -38,15 +38,19 @@ impl Focus<'_> {
                 per_consumer.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) >= position));
             let begun = begun.unwrap_or_default();
             let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
-            let finished_ahead: u64 = finished.map(|(offsets, _)| offsets.end - offsets.start).sum();
+            let finished_ahead: u64 = finished
+                .map(|(offsets, _)| (offsets.end - offsets.start).offsets())
+                .sum();
 
             // `done` is how far the group has got. Without a position or a commit, it starts where `auto.offset.reset`
             // has put it.
             let reset_to = self.downstreams[self.group].handled.reset_to(id);
             let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
             // Records that were deleted before they were read count as lag, but not as unprocessed.
-            let log_start = self.authoritative_replica(id, state).map_or(0, |(_, log)| log.start());
-            let deleted_ahead = log_start.min(high_watermark).saturating_sub(done);
+            let log_start = self
+                .authoritative_replica(id, state)
+                .map_or(Offset::ZERO, |(_, log)| log.start());
+            let deleted_ahead = log_start.min(high_watermark).since(done);
 
             // Kafka computes these metrics at leaders only.
             let has_leader = state.leader.is_some();
@@ -72,9 +76,11 @@ impl Focus<'_> {
                 recent_permille: permille(recent(index), all_recent),
                 top: self.top_keys(index),
                 // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or the log start.
-                lag: high_watermark.saturating_sub(self.lag_start(self.group().name(), id, committed)),
-                unprocessed: high_watermark.saturating_sub(done + deleted_ahead),
-                deleted_ahead,
+                lag: high_watermark
+                    .since(self.lag_start(self.group().name(), id, committed))
+                    .offsets(),
+                unprocessed: high_watermark.since(done + deleted_ahead.offsets()).offsets(),
+                deleted_ahead: deleted_ahead.offsets(),
                 heat_permille: self.partition_heat(id, state.leader),
                 committed,
                 position,

@@ -32,7 +32,7 @@ impl Read {
             Some((_, Err(error))) => fetched.error = *error,
             None => self.needs_store = true,
         }
-        0
+        Offset::ZERO
     }
 
     /// Reads the batches below `up_to` that still fit into the response, and puts them in `fetched`. `self.bytes` is

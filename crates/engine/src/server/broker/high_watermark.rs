@@ -57,7 +57,7 @@ impl Replica {
         let mut reached = end;
         for follower in &leading.followers {
             // A follower without a fetch has an unknown log end, which holds the high watermark back.
-            let log_end = follower.log_end.unwrap_or(0);
+            let log_end = follower.log_end.unwrap_or(Offset::ZERO);
             let may_join = || follower.is_caught_up(end, context) && follower.is_eligible(context);
             if log_end < reached && (leading.is_in_maximal_isr(follower.broker) || may_join()) {
                 reached = log_end;

@@ -94,7 +94,7 @@ impl Follower {
         Self {
             broker,
             log_end: None,
-            log_start: 0,
+            log_start: Offset::ZERO,
             last_caught_up_us: None,
             leader_end_at_fetch: None,
             last_fetch_us: None,

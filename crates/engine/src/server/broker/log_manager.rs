@@ -247,7 +247,12 @@ impl Replica {
     pub(super) fn report_deleted(&self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
         for entry in self.log.scan_between(self.log.start(), before) {
             let offsets = entry.end_offset().min(before) - entry.base_offset;
-            ctx.deleted(partition, &entry.batch, 0..offsets as u32, self.log.is_aborted(&entry));
+            ctx.deleted(
+                partition,
+                &entry.batch,
+                0..offsets.offsets() as u32,
+                self.log.is_aborted(&entry),
+            );
         }
     }
 }

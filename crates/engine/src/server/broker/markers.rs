@@ -3,7 +3,7 @@
 
 use super::Broker;
 use super::purgatory::Completion;
-use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId};
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, Offset, PartitionId};
 use crate::log::{Batch, Marker};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::server::coordinator::CoordinatorEvent;
@@ -139,7 +139,7 @@ impl Broker {
             results.push(ProducedPartition {
                 partition,
                 error: appended.err().unwrap_or(ErrorCode::None),
-                base_offset: appended.unwrap_or(0),
+                base_offset: appended.unwrap_or(Offset::ZERO),
             });
         }
         // Answer once each high watermark has passed its marker. Then wake the requests that waited for these appends,
@@ -157,7 +157,7 @@ impl Broker {
         marker: Marker,
         bumps_epoch: bool,
         ctx: &mut Ctx,
-    ) -> Result<u64, ErrorCode> {
+    ) -> Result<Offset, ErrorCode> {
         self.leader_of(partition)?
             .log
             .producers()
@@ -188,7 +188,7 @@ impl Broker {
 
     /// Aborts the transaction that begins at offset `from`, in this partition only, like `kafka-transactions abort`.
     /// The coordinator does not learn of it (KIP-664).
-    pub(super) fn abort_transaction(&mut self, partition: PartitionId, from: u64, ctx: &mut Ctx) {
+    pub(super) fn abort_transaction(&mut self, partition: PartitionId, from: Offset, ctx: &mut Ctx) {
         let marker = self.leader_of(partition).and_then(|replica| {
             let found = replica
                 .log

@@ -38,7 +38,7 @@ impl Broker {
                 Ok(base_offset) => (ErrorCode::None, base_offset),
                 Err(error) => {
                     ctx.record(Fact::AppendRefused { partition, error });
-                    (error, 0)
+                    (error, Offset::ZERO)
                 }
             };
 

@@ -44,7 +44,7 @@ impl Broker {
         let mut from = replica
             .log
             .copied_end(ctx.remote_store.segments(partition))
-            .unwrap_or(0);
+            .unwrap_or(Offset::ZERO);
         while let Some(remote_segment) = replica.log.next_remote_segment(from, replica.high_watermark, now) {
             from = remote_segment.end;
             // If the store refuses, the next run of the task tries this segment again.
@@ -78,7 +78,7 @@ impl Broker {
 
         // The log start also skips the records before `first_available`, which neither tier has. They are lost, unless
         // an earlier leader has deleted them. The expired ones were reported above, so that they do not count as lost.
-        let to = first_available.max(expired_end.unwrap_or(0));
+        let to = first_available.max(expired_end.unwrap_or(Offset::ZERO));
         let cause = ctx.cause();
         if to > start {
             replica.log.delete_records_before(to);

@@ -8,14 +8,16 @@ use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, S
 use crate::log::{Batch, EpochEnd, Log, LogEntry, TruncatedRecords};
 use crate::node::Bug;
 use crate::wire::{BrokerState, FetchPartition, IsolationLevel, PartitionState};
+use smart_default::SmartDefault;
 use std::rc::Rc;
 
 /// One broker's replica of a partition (Kafka's `Partition`).
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 #[allow(missing_docs)] // Plain data.
 pub struct Replica {
     pub log: Log,
     /// The offset below which this replica knows the records to be committed.
+    #[default(Offset::ZERO)]
     pub high_watermark: Offset,
     /// The latest leader epoch that this replica knows.
     pub leader_epoch: LeaderEpoch,
@@ -23,6 +25,7 @@ pub struct Replica {
     pub(super) role: ReplicaRole,
     pub(super) truncation: Option<Truncation>,
     /// The high watermark of the last checkpoint on disk.
+    #[default(Offset::ZERO)]
     checkpoint: Offset,
 }
 

@@ -6,7 +6,7 @@
 //! applies only committed records.
 
 use super::Controller;
-use crate::base::{ErrorCode, EventId, NodeId, Offset};
+use crate::base::{ErrorCode, EventId, MetadataOffset, NodeId};
 use crate::node::{Ctx, ReplyTo};
 use crate::wire::{
     AllocateProducerIdsResponse, AlterPartitionResponse, Api, BrokerHeartbeatResponse, BrokerRegistrationResponse,
@@ -19,7 +19,7 @@ pub(super) struct DeferredEvent {
     to: ReplyTo,
     body: ResponseBody,
     /// The response is sent once the high watermark reaches this offset.
-    after: Offset,
+    after: MetadataOffset,
     cause: EventId,
 }
 
@@ -156,7 +156,7 @@ impl Controller {
 }
 
 /// Applies the entries from the image's own offset up to `to`.
-fn replay(image: &mut MetadataImage, entries: &[MetadataEntry], to: Offset) {
+fn replay(image: &mut MetadataImage, entries: &[MetadataEntry], to: MetadataOffset) {
     let from = usize::try_from(image.offset).unwrap_or(usize::MAX);
     let to = usize::try_from(to).unwrap_or(usize::MAX).min(entries.len());
     for entry in entries.get(from..to).unwrap_or_default() {

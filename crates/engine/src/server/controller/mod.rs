@@ -25,7 +25,7 @@ mod topics;
 pub use crate::server::quorum::FollowerStatus;
 pub(crate) use config::{ControllerConfig, controller_settings};
 
-use crate::base::{NodeId, Offset, QuorumEpoch, Random};
+use crate::base::{MetadataOffset, NodeId, QuorumEpoch, Random};
 use crate::node::{ControllerTimer, Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
 use crate::wire::{
@@ -255,12 +255,12 @@ impl Controller {
     }
 
     /// The end offset of the metadata log.
-    pub fn log_end(&self) -> Offset {
+    pub fn log_end(&self) -> MetadataOffset {
         self.quorum.log_end()
     }
 
     /// End of the committed part of the metadata log, as far as this controller knows.
-    pub fn high_watermark(&self) -> Offset {
+    pub fn high_watermark(&self) -> MetadataOffset {
         self.quorum.high_watermark()
     }
 

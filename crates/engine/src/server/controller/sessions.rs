@@ -2,7 +2,7 @@
 //!
 //! Only the active controller has them, in memory. After a failover every broker gets a new session.
 
-use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset, ShortMap};
+use crate::base::{BrokerEpoch, BrokerId, EventId, MetadataOffset, Micros, ShortMap};
 
 /// A broker's heartbeat session at the active controller.
 #[derive(Debug, Clone, Copy)]
@@ -13,9 +13,9 @@ pub(super) struct Session {
     /// The event of the last heartbeat.
     pub(super) heard_by: EventId,
     /// Next metadata offset that the broker will apply; 0 before its first heartbeat.
-    pub(super) metadata_offset: Offset,
+    pub(super) metadata_offset: MetadataOffset,
     /// Set during a controlled shutdown: the broker may stop once all others have applied the log up to this offset.
-    pub(super) shut_down_at: Option<Offset>,
+    pub(super) shut_down_at: Option<MetadataOffset>,
 }
 
 #[derive(Debug, Clone, Default)]

@@ -4,7 +4,7 @@
 use super::group::Group;
 use super::records::{AfterWrite, batch_of};
 use super::runtime::{CoordinatorWriteEvent, ShardContext};
-use crate::base::{ErrorCode, OffsetAndMetadata, PartitionId, ProducerId};
+use crate::base::{ErrorCode, Offset, OffsetAndMetadata, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, Marker};
 use crate::node::{Bug, ReplyTo};
 use crate::wire::{ResponseBody, TransactionalCommitRequest};
@@ -68,7 +68,7 @@ impl Group {
         let write = CoordinatorWriteEvent {
             partition: self.partition,
             // `Coordinator::appended` sets this once the batch is in the log.
-            end: 0,
+            end: Offset::ZERO,
             response: Some((reply_to, ResponseBody::TxnOffsetCommit(ErrorCode::None))),
             writer: self.number,
             then: AfterWrite::PendingOffsets(records.len()),

@@ -5,7 +5,7 @@ use super::consumer_protocol::ConsumerGroup;
 use super::group::Group;
 use super::runtime::{CoordinatorWriteEvent, ShardContext};
 use super::static_member::ReplacedMember;
-use crate::base::{KeyId, OffsetAndMetadata, PartitionId, ValueId};
+use crate::base::{KeyId, Offset, OffsetAndMetadata, PartitionId, ValueId};
 use crate::log::{
     Batch, BatchBuilder, BatchFormat, BatchSequence, CoordinatorRecord, GroupMetadata, MemberMetadata, Record,
     TransactionMetadata,
@@ -81,7 +81,7 @@ impl Group {
     ) {
         let write = CoordinatorWriteEvent {
             partition: self.partition,
-            end: 0, // Filled in once the offset to wait for is known.
+            end: Offset::ZERO, // Filled in once the offset to wait for is known.
             response,
             writer: self.number,
             then,

@@ -3,7 +3,7 @@
 
 use super::group_shard::MAX_GROUPS;
 use super::runtime::{OFFSETS_TOPIC, Shard, ShardContext};
-use crate::base::{Assignment, ErrorCode, GroupId, Micros, PartitionId, Subscription};
+use crate::base::{Assignment, ErrorCode, GroupId, Micros, Offset, PartitionId, Subscription};
 use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
 use crate::server::share::{ReadyTopic, ShareGroup, ShareGroupMember};
 use crate::trace::Fact;
@@ -116,7 +116,7 @@ impl ShareShard {
                 let partitions = turn.image.partitions_of(*topic).map(|(partition, _)| partition);
                 // `initialize` returns whether the state existed already.
                 let ready: Vec<_> = partitions
-                    .filter(|partition| states.initialize(*partition, id, is_known.then_some(0)))
+                    .filter(|partition| states.initialize(*partition, id, is_known.then_some(Offset::ZERO)))
                     .collect();
                 if !ready.is_empty() {
                     topics.push((state.name.clone(), ready));

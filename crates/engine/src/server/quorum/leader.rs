@@ -2,7 +2,7 @@
 
 use super::state::{EpochState, FollowerProgress, LeaderState};
 use super::{Quorum, SHUT_DOWN_US};
-use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset};
+use crate::base::{ErrorCode, EventId, MetadataOffset, Micros, NodeId};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::wire::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataRecord, QuorumEpochRequest, QuorumEpochResponse, RequestBody,
@@ -15,7 +15,7 @@ pub struct FollowerStatus {
     /// The follower's number in the quorum.
     pub voter: u8,
     /// The follower's log end offset. `None` before its first fetch in this epoch.
-    pub log_end: Option<Offset>,
+    pub log_end: Option<MetadataOffset>,
     /// The time of the follower's last fetch.
     pub last_fetch_us: Micros,
 }
@@ -256,7 +256,7 @@ impl Quorum {
 
     /// Returns the offset up to which `replica` may read: the log end offset for a voter, the high watermark for an
     /// observer. Kafka also sends uncommitted records to observers, which must not apply them.
-    fn readable_end(&self, replica: NodeId) -> Offset {
+    fn readable_end(&self, replica: NodeId) -> MetadataOffset {
         match replica {
             NodeId::Controller(voter) if self.peers.contains(voter) => self.log.end(),
             _ => self.high_watermark,

@@ -1,6 +1,6 @@
 //! A controller's replica of `__cluster_metadata`.
 
-use crate::base::{Offset, QuorumEpoch};
+use crate::base::{MetadataOffset, QuorumEpoch};
 use crate::wire::MetadataEntry;
 use std::sync::Arc;
 
@@ -20,8 +20,8 @@ impl Log {
         }
     }
 
-    pub(super) fn end(&self) -> Offset {
-        self.entries.len() as Offset
+    pub(super) fn end(&self) -> MetadataOffset {
+        self.entries.len() as MetadataOffset
     }
 
     /// Epoch of the last record; 0 for an empty log.
@@ -34,7 +34,7 @@ impl Log {
     }
 
     /// The existing records in this range of offsets.
-    pub(super) fn between(&self, from: Offset, to: Offset) -> &[MetadataEntry] {
+    pub(super) fn between(&self, from: MetadataOffset, to: MetadataOffset) -> &[MetadataEntry] {
         let to = to.min(self.end());
         let from = from.min(to);
         // Both are at most the number of entries, so they fit.
@@ -50,15 +50,19 @@ impl Log {
     }
 
     /// The largest epoch up to `epoch` in this log, and its end offset (`LeaderEpochFileCache.endOffsetFor`).
-    pub(super) fn end_of(&self, epoch: QuorumEpoch) -> (QuorumEpoch, Offset) {
+    pub(super) fn end_of(&self, epoch: QuorumEpoch) -> (QuorumEpoch, MetadataOffset) {
         let end = self.entries.partition_point(|entry| entry.epoch <= epoch);
         let found = end.checked_sub(1).map_or(0, |last| self.entries[last].epoch);
-        (found, end as Offset)
+        (found, end as MetadataOffset)
     }
 
     /// Where a follower's log diverges, given its end offset and the epoch of its last record. `None` if it matches the
     /// start of this log (`ReplicatedLog.validateOffsetAndEpoch`).
-    pub(super) fn divergence(&self, from: Offset, last_epoch: QuorumEpoch) -> Option<(QuorumEpoch, Offset)> {
+    pub(super) fn divergence(
+        &self,
+        from: MetadataOffset,
+        last_epoch: QuorumEpoch,
+    ) -> Option<(QuorumEpoch, MetadataOffset)> {
         let (epoch, end) = self.end_of(last_epoch);
         let diverges = epoch != last_epoch || end < from;
         diverges.then_some((epoch, end))
@@ -66,14 +70,14 @@ impl Log {
 
     /// Where to truncate this log, given the epoch end that the leader reported as the
     /// last common one (`ReplicatedLog.truncateToEndOffset`).
-    pub(super) fn common_end(&self, epoch: QuorumEpoch, end: Offset) -> Offset {
+    pub(super) fn common_end(&self, epoch: QuorumEpoch, end: MetadataOffset) -> MetadataOffset {
         match self.end_of(epoch) {
             (own, own_end) if own == epoch => own_end.min(end),
             (_, own_end) => own_end,
         }
     }
 
-    pub(super) fn truncate(&mut self, to: Offset) {
+    pub(super) fn truncate(&mut self, to: MetadataOffset) {
         if to < self.end() {
             Arc::make_mut(&mut self.entries).truncate(to as usize);
         }

@@ -23,7 +23,7 @@ mod tests;
 pub(crate) use config::QuorumConfig;
 pub use leader::FollowerStatus;
 
-use crate::base::{EventId, Micros, NodeId, Offset, QuorumEpoch};
+use crate::base::{EventId, MetadataOffset, Micros, NodeId, QuorumEpoch};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{Channel, MetadataEntry, MetadataRecord, QuorumRole, RequestBody, Response, ResponseBody};
@@ -53,7 +53,7 @@ pub(crate) struct Quorum {
     state: EpochState,
     /// The event that led to the state.
     since: EventId,
-    high_watermark: Offset,
+    high_watermark: MetadataOffset,
     peers: RequestManager,
     parked: ParkedFetches,
     alarm: Alarm,
@@ -177,12 +177,12 @@ impl Quorum {
     }
 
     /// The end offset of the metadata log.
-    pub(crate) fn log_end(&self) -> Offset {
+    pub(crate) fn log_end(&self) -> MetadataOffset {
         self.log.end()
     }
 
     /// The end offset of the committed records. It is not persisted, so the voter learns it again after a restart.
-    pub(crate) fn high_watermark(&self) -> Offset {
+    pub(crate) fn high_watermark(&self) -> MetadataOffset {
         self.high_watermark
     }
 

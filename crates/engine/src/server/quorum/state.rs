@@ -1,6 +1,6 @@
 //! The states of a voter (`QuorumState` and its `EpochState`s).
 
-use crate::base::{EventId, Micros, Offset};
+use crate::base::{EventId, MetadataOffset, Micros};
 use crate::wire::QuorumRole;
 use std::cmp::Reverse;
 use tiny_sort::stable::{sort_by, sort_by_key};
@@ -106,7 +106,7 @@ pub(super) fn majority(voters: u8) -> u8 {
 #[derive(Debug, Clone)]
 pub(super) struct LeaderState {
     /// Offset of the `LeaderChange` record, the first of the epoch.
-    pub(super) epoch_start: Offset,
+    pub(super) epoch_start: MetadataOffset,
     pub(super) followers: Vec<FollowerProgress>,
 }
 
@@ -114,7 +114,7 @@ pub(super) struct LeaderState {
 pub(super) struct FollowerProgress {
     pub(super) voter: u8,
     /// The follower's log end offset. `None` before its first fetch in this epoch.
-    pub(super) log_end: Option<Offset>,
+    pub(super) log_end: Option<MetadataOffset>,
     /// Time of the last fetch, initially the start of the epoch.
     pub(super) last_fetch_us: Micros,
     /// The trace event of the follower's last fetch.
@@ -126,10 +126,10 @@ pub(super) struct FollowerProgress {
 impl LeaderState {
     /// The largest offset that a majority of the voters has reached, the leader included
     /// (`LeaderState.maybeUpdateHighWatermark`).
-    pub(super) fn majority_end(&self, own_end: Offset, voters: u8) -> Offset {
+    pub(super) fn majority_end(&self, own_end: MetadataOffset, voters: u8) -> MetadataOffset {
         // A follower that has not fetched in this epoch confirms no record, so it counts as 0.
         let others = self.followers.iter().map(|follower| follower.log_end.unwrap_or(0));
-        let mut ends: Vec<Offset> = others.chain([own_end]).collect();
+        let mut ends: Vec<MetadataOffset> = others.chain([own_end]).collect();
         sort_by(&mut ends, |a, b| b.cmp(a));
         ends.get(usize::from(majority(voters)) - 1).copied().unwrap_or(0)
     }

@@ -91,7 +91,7 @@ impl SharePartition {
 
     /// The records between the start offset and the end offset, with their offsets.
     pub fn records(&self) -> impl Iterator<Item = (Offset, &SharedRecord)> {
-        (self.start..).zip(&self.records)
+        self.start.until(Offset::MAX).zip(&self.records)
     }
 
     /// The next offset to read: the first available record, or the end (`nextFetchOffset`).
@@ -173,7 +173,7 @@ impl SharePartition {
         if offsets.end <= offsets.start.max(self.start) {
             return;
         }
-        for offset in offsets.start.max(self.start)..offsets.end.min(self.end()) {
+        for offset in offsets.start.max(self.start).until(offsets.end.min(self.end())) {
             let record = self.record_mut(offset);
             if record.state == RecordState::Available {
                 record.state = RecordState::Archived;
@@ -190,7 +190,7 @@ impl SharePartition {
                     id: None,
                     ..last
                 };
-                let length = (offsets.end.max(self.end()) - self.start) as usize;
+                let length = (offsets.end.max(self.end()) - self.start).offsets() as usize;
                 self.records.resize(length, archived);
             }
         }
@@ -211,10 +211,12 @@ impl SharePartition {
             // Take the records that were first acquired together. If they have been delivered often, `allowed` permits
             // only some of them, which isolates a poison record.
             let batch = self.record(offset).batch;
-            let batch_end = (offset..end)
+            let batch_end = offset
+                .until(end)
                 .find(|next| self.record(*next).batch != batch)
                 .unwrap_or(end);
-            let available: Vec<Offset> = (offset..batch_end)
+            let available: Vec<Offset> = offset
+                .until(batch_end)
                 .filter(|offset| self.record(*offset).is_acquirable())
                 .collect();
             offset = batch_end;
@@ -275,14 +277,15 @@ impl SharePartition {
         }
         debug_assert_eq!(self.end(), first, "new records follow those in flight");
         let taken = (end - first)
+            .offsets()
             .min(self.free_capacity())
             .min((max_acquired - acquired.len()) as u64);
-        for offset in first..first + taken {
+        for offset in first.until(first + taken) {
             self.records.push_back(record);
             self.lock(offset, member, now);
             acquired.push(offset);
         }
-        taken == end - first
+        taken == (end - first).offsets()
     }
 
     fn lock(&mut self, offset: Offset, member: ShareMember, now: Micros) {
@@ -315,7 +318,7 @@ impl SharePartition {
         let before = self.start;
         let mut transitions = Vec::new();
         for batch in batches {
-            for offset in batch.first.max(self.start)..=batch.last {
+            for offset in batch.first.max(self.start).until(batch.last + 1) {
                 self.settle(offset, batch.kind, now, &mut transitions);
             }
         }
@@ -341,7 +344,7 @@ impl SharePartition {
         if batch.first > batch.last || batch.last >= self.end() {
             return Err(ErrorCode::InvalidRequest);
         }
-        let mut offsets = batch.first.max(self.start)..=batch.last;
+        let mut offsets = batch.first.max(self.start).until(batch.last + 1);
         let has_all = offsets.all(|offset| {
             let record = self.record(offset);
             record.state == RecordState::Acquired && record.member == member
@@ -432,7 +435,7 @@ impl SharePartition {
 
     fn give_back_where(&mut self, step: ShareStep, is_selected: impl Fn(&SharedRecord) -> bool) -> Vec<Transition> {
         let mut transitions = Vec::new();
-        for offset in self.start..self.end() {
+        for offset in self.start.until(self.end()) {
             let record = self.record(offset);
             if record.state == RecordState::Acquired && is_selected(record) {
                 self.give_back(offset, step, &mut transitions);
@@ -511,11 +514,11 @@ impl SharePartition {
 
     /// Returns the record at `offset`, which must be between the start offset and the end offset.
     fn record(&self, offset: Offset) -> &SharedRecord {
-        &self.records[(offset - self.start) as usize]
+        &self.records[(offset - self.start).offsets() as usize]
     }
 
     fn record_mut(&mut self, offset: Offset) -> &mut SharedRecord {
-        let index = (offset - self.start) as usize;
+        let index = (offset - self.start).offsets() as usize;
         &mut self.records[index]
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{RecordState, SharePartition, SharedRecord};
 use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap};
+use smart_default::SmartDefault;
 
 /// The share coordinator with its topic `__share_group_state` (`ShareCoordinatorService`), reduced to the stored state.
 /// Unlike Kafka's it is always available and answers at once.
@@ -16,7 +17,7 @@ pub struct ShareStates {
 }
 
 /// The last written state of a partition for one group.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 pub struct ShareState {
     /// Epoch of the leader that wrote the state.
     leader_epoch: LeaderEpoch,
@@ -26,6 +27,7 @@ pub struct ShareState {
     /// stored no start offset, and `start` only tells observers where the last leader began.
     described_start: Option<Offset>,
     /// The share-partition start offset: all earlier records are acknowledged or archived.
+    #[default(Offset::ZERO)]
     pub(super) start: Offset,
     /// The state and delivery count of each record from `start` on. Acquired records are written as available, without
     /// counting the current delivery.
@@ -52,7 +54,7 @@ impl ShareStates {
         self.all.or_insert_with(key, || ShareState {
             began: start,
             described_start: start,
-            start: start.unwrap_or(0),
+            start: start.unwrap_or(Offset::ZERO),
             ..ShareState::default()
         });
         had_one
@@ -115,10 +117,10 @@ impl ShareStates {
         let Some(state) = self.all.get(&(partition, group.clone())) else {
             return false;
         };
-        let Some(index) = offset.checked_sub(state.start) else {
+        if offset < state.start {
             return true;
-        };
-        let record = state.records.get(index as usize);
+        }
+        let record = state.records.get((offset - state.start).offsets() as usize);
         record.is_some_and(SharedRecord::is_finished)
     }
 
@@ -143,7 +145,9 @@ impl ShareStates {
     /// The offsets that the group has acquired at some time, and not finished.
     pub(crate) fn in_flight(&self, partition: PartitionId, group: &str) -> impl Iterator<Item = Offset> {
         let state = self.last_known(partition, group);
-        let records = state.into_iter().flat_map(|state| (state.start..).zip(&state.records));
+        let records = state
+            .into_iter()
+            .flat_map(|state| state.start.until(Offset::MAX).zip(&state.records));
         records
             .filter(|(_, record)| !record.is_finished())
             .map(|(offset, _)| offset)
@@ -162,7 +166,7 @@ impl ShareStates {
         let finished = state.records.iter().filter(|record| record.is_finished()).count() as u64;
         Some(ShareOffsets {
             start: state.described_start?,
-            lag: end.saturating_sub(state.start + finished),
+            lag: end.since(state.start + finished).offsets(),
             leader_epoch: state.leader_epoch,
         })
     }

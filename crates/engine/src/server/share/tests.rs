@@ -22,7 +22,7 @@ const BEN: ShareMember = ShareMember {
 
 /// A log of batches with that many records each, from offset 0.
 fn log(sizes: &[u32]) -> Vec<LogEntry> {
-    Log::sample(sizes).entries_from(0).cloned().collect()
+    Log::sample(sizes).entries_from(Offset::ZERO).cloned().collect()
 }
 
 fn shared(limit: u16, locks: u32) -> SharePartition {
@@ -31,7 +31,7 @@ fn shared(limit: u16, locks: u32) -> SharePartition {
         max_record_locks: locks,
         ..ShareConfig::default()
     };
-    SharePartition::new(config, 0, 0)
+    SharePartition::new(config, 0, Offset::ZERO)
 }
 
 /// Acquires the next records for the member. Returns them as `first-last×count`.
@@ -39,7 +39,7 @@ fn acquire(shared: &mut SharePartition, member: ShareMember, log: &[LogEntry], m
     shared.complete_transitions();
     let from = shared.next_fetch_offset();
     let entries: Vec<LogEntry> = log.iter().filter(|entry| entry.end_offset() > from).cloned().collect();
-    let up_to = log.last().map_or(0, LogEntry::end_offset);
+    let up_to = log.last().map_or(Offset::ZERO, LogEntry::end_offset);
     let limits = AcquireLimits {
         up_to,
         max_records: most,
@@ -76,7 +76,9 @@ fn a_record_belongs_to_one_member_until_it_is_acknowledged() {
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "3-5×1");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), ""); // other members hold all records
     assert_eq!(states(&shared), "0:aaaaaa");
-    shared.acknowledge(ANNA, &[say(0, 2, Accept)], 1).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset::ZERO, Offset(2), Accept)], 1)
+        .unwrap();
     assert_eq!(states(&shared), "3:aaa", "the window moves over what is done");
 }
 
@@ -86,13 +88,21 @@ fn the_window_moves_only_over_finished_records_at_its_start() {
     let log = log(&[6]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     shared
-        .acknowledge(ANNA, &[say(2, 3, Accept), say(5, 5, Reject)], 1)
+        .acknowledge(
+            ANNA,
+            &[say(Offset(2), Offset(3), Accept), say(Offset(5), Offset(5), Reject)],
+            1,
+        )
         .unwrap();
     assert_eq!(states(&shared), "0:aaddax");
-    shared.acknowledge(ANNA, &[say(0, 1, Accept)], 2).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset::ZERO, Offset(1), Accept)], 2)
+        .unwrap();
     assert_eq!(states(&shared), "4:ax");
-    shared.acknowledge(ANNA, &[say(4, 4, Accept)], 3).unwrap();
-    assert_eq!((states(&shared), shared.end()), ("6:".to_owned(), 6));
+    shared
+        .acknowledge(ANNA, &[say(Offset(4), Offset(4), Accept)], 3)
+        .unwrap();
+    assert_eq!((states(&shared), shared.end()), ("6:".to_owned(), Offset(6)));
 }
 
 #[test]
@@ -101,11 +111,19 @@ fn a_released_record_is_available_and_keeps_its_delivery_count() {
     let log = log(&[4]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     let told = shared
-        .acknowledge(ANNA, &[say(0, 0, Accept), say(1, 2, Release), say(3, 3, Accept)], 1)
+        .acknowledge(
+            ANNA,
+            &[
+                say(Offset::ZERO, Offset::ZERO, Accept),
+                say(Offset(1), Offset(2), Release),
+                say(Offset(3), Offset(3), Accept),
+            ],
+            1,
+        )
         .unwrap();
     let told: Vec<_> = told
         .iter()
-        .map(|t| (t.step, t.first, t.records, t.delivery_count))
+        .map(|t| (t.step, t.first.0, t.records, t.delivery_count))
         .collect();
     let expected = [
         (ShareStep::Accepted, 0, 1, 1),
@@ -115,7 +133,10 @@ fn a_released_record_is_available_and_keeps_its_delivery_count() {
     assert_eq!(told, expected);
     assert_eq!(shared.next_fetch_offset(), 4, "the release is not written yet");
     shared.complete_transitions();
-    assert_eq!((states(&shared).as_str(), shared.next_fetch_offset()), ("1:vvd", 1));
+    assert_eq!(
+        (states(&shared).as_str(), shared.next_fetch_offset()),
+        ("1:vvd", Offset(1))
+    );
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 2), "1-2×2");
 }
 
@@ -125,7 +146,14 @@ fn a_rejected_record_is_archived() {
     let log = log(&[2]);
     acquire(&mut shared, ANNA, &log, 500, 0);
     shared
-        .acknowledge(ANNA, &[say(0, 0, Release), say(1, 1, Reject)], 1)
+        .acknowledge(
+            ANNA,
+            &[
+                say(Offset::ZERO, Offset::ZERO, Release),
+                say(Offset(1), Offset(1), Reject),
+            ],
+            1,
+        )
         .unwrap();
     assert_eq!(states(&shared), "0:vx");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 2), "0-0×2");
@@ -139,17 +167,23 @@ fn acknowledging_a_foreign_record_fails_as_a_whole() {
     let refused =
         |shared: &mut SharePartition, member, batches: &[_]| shared.acknowledge(member, batches, 1).unwrap_err();
     assert_eq!(
-        refused(&mut shared, BEN, &[say(0, 0, Accept)]),
+        refused(&mut shared, BEN, &[say(Offset::ZERO, Offset::ZERO, Accept)]),
         ErrorCode::InvalidRecordState
     );
     assert_eq!(
-        refused(&mut shared, ANNA, &[say(0, 1, Accept), say(3, 4, Accept)]),
+        refused(
+            &mut shared,
+            ANNA,
+            &[say(Offset::ZERO, Offset(1), Accept), say(Offset(3), Offset(4), Accept)]
+        ),
         ErrorCode::InvalidRequest
     );
     assert_eq!(states(&shared), "0:aaaa");
-    shared.acknowledge(ANNA, &[say(1, 1, Accept)], 1).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset(1), Offset(1), Accept)], 1)
+        .unwrap();
     assert_eq!(
-        refused(&mut shared, ANNA, &[say(0, 1, Accept)]),
+        refused(&mut shared, ANNA, &[say(Offset::ZERO, Offset(1), Accept)]),
         ErrorCode::InvalidRecordState,
         "twice"
     );
@@ -168,7 +202,7 @@ fn an_expired_lock_releases_the_record_and_a_late_acknowledgement_fails() {
         told.iter().map(|t| (t.step, t.records, t.member)).collect::<Vec<_>>(),
         [(ShareStep::LockExpired, 2, ANNA)]
     );
-    let late = shared.acknowledge(ANNA, &[say(0, 1, Accept)], 11 + LOCK);
+    let late = shared.acknowledge(ANNA, &[say(Offset::ZERO, Offset(1), Accept)], 11 + LOCK);
     assert_eq!(late.unwrap_err(), ErrorCode::InvalidRecordState);
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 12 + LOCK), "0-1×2");
 }
@@ -178,10 +212,14 @@ fn renewing_extends_the_lock_without_a_delivery() {
     let mut shared = shared(5, 2_000);
     let log = log(&[1]);
     acquire(&mut shared, ANNA, &log, 500, 0);
-    shared.acknowledge(ANNA, &[say(0, 0, Renew)], LOCK - 1).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset::ZERO, Offset::ZERO, Renew)], LOCK - 1)
+        .unwrap();
     assert_eq!(shared.expire_locks(LOCK), []);
     assert_eq!(shared.next_expiry(), Some(2 * LOCK - 1));
-    shared.acknowledge(ANNA, &[say(0, 0, Release)], LOCK).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset::ZERO, Offset::ZERO, Release)], LOCK)
+        .unwrap();
     assert_eq!(acquire(&mut shared, BEN, &log, 500, LOCK), "0-0×2");
 }
 
@@ -213,7 +251,9 @@ fn the_last_allowed_delivery_archives_the_record() {
         for delivery in 1..=2 {
             assert_eq!(acquire(&mut shared, ANNA, &log, 500, 0), format!("0-0×{delivery}"));
             let told = match how {
-                ShareStep::Released => shared.acknowledge(ANNA, &[say(0, 0, Release)], 0).unwrap(),
+                ShareStep::Released => shared
+                    .acknowledge(ANNA, &[say(Offset::ZERO, Offset::ZERO, Release)], 0)
+                    .unwrap(),
                 ShareStep::LockExpired => shared.expire_locks(LOCK),
                 _ => shared.release_member(ANNA),
             };
@@ -236,13 +276,19 @@ fn at_most_max_record_locks_records_are_in_progress() {
     assert_eq!(acquire(&mut shared, ANNA, &log, 500, 0), "0-4×1");
     assert!(!shared.can_acquire());
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "");
-    shared.acknowledge(ANNA, &[say(3, 3, Accept)], 0).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset(3), Offset(3), Accept)], 0)
+        .unwrap();
     assert!(!shared.can_acquire()); // the window counts from its start, not by what is out
-    shared.acknowledge(ANNA, &[say(4, 4, Release)], 0).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset(4), Offset(4), Release)], 0)
+        .unwrap();
     shared.complete_transitions();
     assert!(shared.can_acquire(), "what came back can be had in a full window");
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "4-4×2");
-    shared.acknowledge(ANNA, &[say(0, 2, Accept)], 0).unwrap();
+    shared
+        .acknowledge(ANNA, &[say(Offset::ZERO, Offset(2), Accept)], 0)
+        .unwrap();
     assert_eq!(acquire(&mut shared, BEN, &log, 500, 0), "5-8×1");
 }
 
@@ -274,7 +320,7 @@ fn a_batch_with_a_poison_record_shrinks_until_it_is_alone() {
             .map(|(offset, _)| offset)
             .collect();
         had.push(got);
-        if acquired.contains(&5) {
+        if acquired.contains(&Offset(5)) {
             shared.release_member(ANNA);
         } else {
             let done: Vec<_> = acquired.iter().map(|offset| say(*offset, *offset, Accept)).collect();
@@ -304,17 +350,17 @@ fn a_former_leader_is_fenced() {
     let mut states = ShareStates::default();
     let (partition, group): (_, GroupId) = (partitions(1)[0], Arc::from("workers"));
     let led = |epoch, start| SharePartition::new(ShareConfig::default(), epoch, start);
-    states.initialize(partition, &group, Some(0));
-    assert!(states.write(partition, &group, &led(1, 10)));
-    assert!(states.write(partition, &group, &led(2, 20)));
-    assert!(!states.write(partition, &group, &led(1, 11)));
+    states.initialize(partition, &group, Some(Offset::ZERO));
+    assert!(states.write(partition, &group, &led(1, Offset(10))));
+    assert!(states.write(partition, &group, &led(2, Offset(20))));
+    assert!(!states.write(partition, &group, &led(1, Offset(11))));
     let start = |epoch| {
         states
             .read(partition, &group, epoch)
             .map(|found| found.map(|state| state.start))
     };
     assert_eq!(start(1), Err(ErrorCode::FencedLeaderEpoch));
-    assert_eq!((start(2), start(3)), (Ok(Some(20)), Ok(Some(20))));
+    assert_eq!((start(2), start(3)), (Ok(Some(Offset(20))), Ok(Some(Offset(20)))));
 }
 
 fn partitions(count: u16) -> Vec<PartitionId> {
@@ -327,7 +373,7 @@ fn the_record_limit_mode_splits_batches() {
     let mut shared = shared(5, 2_000);
     let log = log(&[20]);
     let limits = AcquireLimits {
-        up_to: 20,
+        up_to: Offset(20),
         max_records: 5,
         mode: AcquireMode::RecordLimit,
     };
@@ -338,7 +384,10 @@ fn the_record_limit_mode_splits_batches() {
             .map(|range| (range.first, range.last))
             .collect::<Vec<_>>()
     };
-    assert_eq!([next(ANNA), next(BEN)], [[(0, 4)], [(5, 9)]]);
+    assert_eq!(
+        [next(ANNA), next(BEN)],
+        [[(Offset(0), Offset(4))], [(Offset(5), Offset(9))]]
+    );
 }
 
 fn beat_of(member: ShareMember, epoch: i32) -> ShareGroupHeartbeatRequest {

@@ -14,7 +14,7 @@ use super::nearest;
 use super::nodes::{parse_node, parse_node_set, too_high};
 use super::setting::Setting;
 use crate::apps::application::CallName;
-use crate::base::{BrokerId, NodeId, NodeSet, System};
+use crate::base::{BrokerId, NodeId, NodeSet, Offset, System};
 use crate::command::{ActionForm, ActionParts, Argument, Command, Region};
 use crate::wire::KafkaVersion;
 
@@ -206,6 +206,20 @@ macro_rules! numbers {
 }
 
 numbers! { u8 u16 u64 }
+
+impl Argument for Offset {
+    fn read(text: &str, name: &str, action: &str) -> Result<Self, String> {
+        u64::read(text, name, action).map(Offset)
+    }
+
+    fn write(&self, name: &str) -> String {
+        self.0.write(name)
+    }
+
+    fn amount(&self) -> Option<u64> {
+        self.0.amount()
+    }
+}
 
 impl Argument for String {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {

@@ -4,7 +4,7 @@ use super::kind::{Field, SettingForm, SettingKind, SettingValue, is_group_name, 
 use crate::apps::application::{Poison, PoisonTarget, RetryDelays};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
 use crate::assignor::Strategy;
-use crate::base::{Micros, into_message};
+use crate::base::{Micros, Offset, into_message};
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{Limits, decimal};
 use partitura_format::grouped_ascii;
@@ -438,7 +438,7 @@ fn read_poison(text: &str) -> Option<Poison> {
         let (partition, offset) = rule.strip_prefix("offset:")?.split_once(':')?;
         PoisonTarget::Offset {
             partition: u16::try_from(decimal::parse(partition, 0).ok()?).ok()?,
-            offset: decimal::parse(offset, 0).ok()?,
+            offset: Offset(decimal::parse(offset, 0).ok()?),
         }
     };
     Some(Poison {

@@ -1,6 +1,6 @@
 //! Tracks the periods in which partitions could not be written to. This accounting does not affect the run.
 
-use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, PartitionMap, TopicId};
+use crate::base::{BrokerId, MetadataOffset, Micros, NodeId, PartitionId, PartitionMap, TopicId};
 use crate::sim::{Focus, World};
 use crate::wire::{Acks, PartitionState, effective_min_isr};
 
@@ -24,7 +24,7 @@ pub struct Outage {
 pub(crate) struct Availability {
     rows: PartitionMap<PartitionOutages>,
     /// The active controller and the metadata offset at the last update.
-    seen: Option<(Option<u8>, Offset)>,
+    seen: Option<(Option<u8>, MetadataOffset)>,
     /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
     leader_changes: u64,
     /// The number of producers that a redeployment was closing at the last update.

@@ -19,8 +19,11 @@ impl<'w> Focus<'w> {
 
     /// The lag of a group, up to the leader's high watermark. 0 without a running leader.
     pub(crate) fn lag_of(&self, name: &str, group: Option<&Group>, id: PartitionId) -> u64 {
-        let end = self.running_leader(id).map_or(0, |replica| replica.high_watermark);
-        end.saturating_sub(self.lag_start(name, id, self.committed_by(name, group, id)))
+        let end = self
+            .running_leader(id)
+            .map_or(Offset::ZERO, |replica| replica.high_watermark);
+        end.since(self.lag_start(name, id, self.committed_by(name, group, id)))
+            .offsets()
     }
 
     /// Returns the offset from which the lag of the group `name` counts: its `committed` offset. A missing commit is not
@@ -32,7 +35,7 @@ impl<'w> Focus<'w> {
         }
         let state = self.image().partitions.get(&id);
         let replica = state.and_then(|state| self.authoritative_replica(id, state));
-        let log_start = replica.map_or(0, |(_, log)| log.start());
+        let log_start = replica.map_or(Offset::ZERO, |(_, log)| log.start());
         match self.setup.find_group(name) {
             Some(group) => self.downstreams[group].handled.reset_to(id).max(log_start),
             None => log_start,

@@ -70,7 +70,7 @@ impl World {
             let partition = dlq.partition;
             let is_wanted = |offset: &Offset| only.is_none_or(|letter| letter == (partition.index, *offset));
             let wanted: Vec<Offset> = dlq
-                .records_from(0)
+                .records_from(Offset::ZERO)
                 .map(|(offset, _)| offset)
                 .filter(is_wanted)
                 .collect();

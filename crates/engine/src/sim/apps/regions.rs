@@ -4,7 +4,7 @@
 use super::operations::ScheduledTask;
 use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
-use crate::base::{BrokerId, EventId, GroupIndex, Micros, NodeId, RecordSet, System, TopicIndex};
+use crate::base::{BrokerId, EventId, GroupIndex, Micros, NodeId, Offset, RecordSet, System, TopicIndex};
 use crate::command::{ProcessFault, Region};
 use crate::log::{LogEntry, Record};
 use crate::server::broker::Replica;
@@ -315,7 +315,7 @@ impl World {
             }
         }
 
-        let written = source.leaders_or_longest().map(|replica| replica.log().end()).sum();
+        let written = source.leaders_or_longest().map(|replica| replica.log().end().0).sum();
         // A sink has the records that the group has processed in its region.
         let source_sink = source.applied();
         let target_sink = target.remote_topic()?.applied();
@@ -348,7 +348,7 @@ impl World {
         let sinks = [source.applied(), self.region(region.other())?.remote_topic()?.applied()];
         let entries = source
             .leaders_or_longest()
-            .flat_map(|replica| replica.log().entries_from(0));
+            .flat_map(|replica| replica.log().entries_from(Offset::ZERO));
         let records = entries.flat_map(LogEntry::records);
         let is_new = |subject, sequence| !sinks.iter().flatten().any(|sink| sink.has(subject, sequence));
         Some(

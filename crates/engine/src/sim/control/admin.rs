@@ -1,7 +1,7 @@
 //! Requests of an administrator. Those about groups go through the [client](crate::client::admin). The others reach the
 //! active controller at once, and are repeated while there is none.
 
-use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, QuorumEpoch};
+use crate::base::{ErrorCode, EventId, MetadataOffset, Micros, NodeId, Offset, PartitionId, QuorumEpoch};
 use crate::client::admin::{API_TIMEOUT_US, AdminTask, GroupOperation, RETRY_BACKOFF_US};
 use crate::node::NodeCommand;
 use crate::sim::event_loop::queue::QueuedEvent;
@@ -159,7 +159,7 @@ impl World {
                 .is_some_and(|entry| entry.epoch == appended.epoch);
             if !has_record {
                 call.appended = None;
-            } else if leader.high_watermark() > appended.offset as Offset {
+            } else if leader.high_watermark() > appended.offset as MetadataOffset {
                 return;
             }
         }

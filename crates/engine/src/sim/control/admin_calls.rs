@@ -66,7 +66,7 @@ impl World {
             AdminCall::AbortTransaction => self.partition_named(name).and_then(|partition| {
                 let from = fields.number("start.offset").ok_or(ErrorCode::InvalidRequest)?;
                 let leader = self.running_leader(partition)?;
-                self.ask_at_once(leader, NodeCommand::AbortTransaction(partition, from), cause)?;
+                self.ask_at_once(leader, NodeCommand::AbortTransaction(partition, Offset(from)), cause)?;
                 Ok(None)
             }),
             AdminCall::FenceProducer => self.fence_producer(name, cause).map(|()| None),
@@ -77,7 +77,7 @@ impl World {
             AdminCall::PerfTest => self.start_perf_test(name, fields, cause).map(|()| None),
             AdminCall::DeleteRecords => self.partition_named(name).and_then(|partition| {
                 let before = fields.number("offset").ok_or(ErrorCode::OffsetOutOfRange)?;
-                self.delete_records(partition, before, cause).map(|()| None)
+                self.delete_records(partition, Offset(before), cause).map(|()| None)
             }),
         };
         match request {
@@ -167,7 +167,11 @@ impl World {
 
     /// Parses fields such as `orders-0=17,orders-1` into partitions, each with an optional offset.
     fn partitions_in(&self, fields: &Fields) -> Result<Vec<(PartitionId, Option<Offset>)>, ErrorCode> {
-        let offset = |text: &str| text.parse::<i64>().ok().and_then(|offset| offset.try_into().ok());
+        let offset = |text: &str| {
+            text.parse::<i64>()
+                .ok()
+                .and_then(|offset| offset.try_into().ok().map(Offset))
+        };
         let mut partitions = Vec::new();
         for (name, value) in fields.iter() {
             let at = value.map(|text| offset(text).ok_or(ErrorCode::InvalidRequest));

@@ -3,7 +3,7 @@
 use crate::apps::consumer_app::{ConsoleConsumerOptions, ConsumerApp, ConsumerAppConfig};
 use crate::apps::systems::{ConsoleProducer, SystemClient, SystemNode};
 use crate::assignor::Strategy;
-use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, Random, System, TopicIndex, ValueId};
+use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, Offset, Random, System, TopicIndex, ValueId};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
 use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
@@ -228,7 +228,10 @@ impl World {
         let assigned = fields.number("partition").map(|index| {
             let partition = index.min(u16::MAX.into()) as u16;
             let to = match (fields.number("offset"), fields.get("offset")) {
-                (Some(offset), _) => SeekTo::Offset { partition, offset },
+                (Some(offset), _) => SeekTo::Offset {
+                    partition,
+                    offset: Offset(offset),
+                },
                 (None, Some("earliest")) => SeekTo::Earliest,
                 _ => SeekTo::Latest,
             };

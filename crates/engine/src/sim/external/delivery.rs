@@ -115,7 +115,7 @@ impl World {
             let fact = Fact::FetchedExternally {
                 partition,
                 from,
-                offsets: u32::try_from(to.saturating_sub(from)).unwrap_or(u32::MAX),
+                offsets: to.since(from).to_u32(),
             };
             self.trace.record(self.now, client, cause, fact);
 
@@ -213,7 +213,7 @@ impl Externals {
             for range in &fetched.acquired {
                 let ledger = self.ledgers.entry(fetched.partition).or_default();
                 ledger.fetched(range.first..range.last + 1);
-                self.client(client).fetched += range.last + 1 - range.first;
+                self.client(client).fetched += range.span().offsets();
             }
         }
     }

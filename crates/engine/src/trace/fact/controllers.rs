@@ -21,7 +21,7 @@ macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { 
         trace "votes for ctrl{to} in quorum epoch {epoch}",
         page "votes for controller {to} in epoch {epoch}",
     /// Broker: applied the metadata log up to `offset`, which is the next record to apply.
-    28 MetadataApplied { offset: Offset } =>
+    28 MetadataApplied { offset: MetadataOffset } =>
         trace "applied metadata up to {offset}",
         page "applied the metadata log up to {offset}",
     /// Controller: created a topic.

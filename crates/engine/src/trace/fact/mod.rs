@@ -34,8 +34,8 @@ mod writes;
 
 use super::{Permission, Sent, ShareFact};
 use crate::base::{
-    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
-    ProducerId, QuorumEpoch, TopicId,
+    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, MetadataOffset, Micros, NodeId, Offset,
+    PartitionId, ProducerEpoch, ProducerId, QuorumEpoch, TopicId,
 };
 use crate::command::CommandFact;
 use crate::local_call::Destination;
@@ -327,7 +327,7 @@ mod tests {
             records: 1,
             ordinal: 7,
         };
-        assert!(!acknowledged(0).sentence().contains("offset"));
-        assert!(acknowledged(7).sentence().contains("offset"));
+        assert!(!acknowledged(Offset::ZERO).sentence().contains("offset"));
+        assert!(acknowledged(Offset(7)).sentence().contains("offset"));
     }
 }

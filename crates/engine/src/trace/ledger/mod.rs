@@ -212,13 +212,13 @@ impl Ledger {
                 records,
                 ordinal,
                 ..
-            } => self.add_result(LedgerColumn::Refused, event, partition, ordinal, records, 0),
+            } => self.add_result(LedgerColumn::Refused, event, partition, ordinal, records, Offset::ZERO),
             Fact::BatchRetried {
                 partition,
                 records,
                 ordinal,
                 ..
-            } => self.add_result(LedgerColumn::Retried, event, partition, ordinal, records, 0),
+            } => self.add_result(LedgerColumn::Retried, event, partition, ordinal, records, Offset::ZERO),
             Fact::LeaderElected { partition, epoch, .. } => {
                 // A full list drops its older half.
                 if self.elections.len() == Self::ELECTIONS {

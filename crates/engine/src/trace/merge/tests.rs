@@ -1,7 +1,7 @@
 //! The merge step releases records in order, and never waits forever.
 
 use super::*;
-use crate::base::Dictionary;
+use crate::base::{Dictionary, Offset};
 
 const TIMEOUT: Micros = 1_000;
 
@@ -107,7 +107,7 @@ fn failed_batches_are_given_up_and_acknowledged_ones_are_awaited() {
     });
     tell(Fact::BatchAcknowledged {
         partition,
-        base_offset: 0,
+        base_offset: Offset::ZERO,
         records: 1,
         ordinal: 0,
     });

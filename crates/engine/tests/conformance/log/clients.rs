@@ -4,6 +4,7 @@ use super::Player;
 use crate::program::{MS, Needs, Outgoing, Refusal, SECOND, Sent, Settings, class_name, items, text, thrown_names};
 use partitura_engine::apps::ConsumerCall;
 use partitura_engine::apps::consumer_app::PolledRecord;
+use partitura_engine::base::Offset;
 use partitura_engine::local_call::Exception;
 use partitura_engine::log::Content;
 use partitura_engine::wire::SeekTo;
@@ -35,7 +36,10 @@ impl<'a> Player<'a> {
                     .poll(client, step["want"].as_u64().unwrap_or(1) as usize, time_us);
                 Ok(self.polled(step, polled))
             }
-            "position" => self.program.position(client, self.partition(step)?).map(Value::from),
+            "position" => self
+                .program
+                .position(client, self.partition(step)?)
+                .map(|offset| offset.0.into()),
             "lag" => Ok(self
                 .partition(step)
                 .map(|id| self.program.consumer(client).current_lag(id))?
@@ -43,11 +47,11 @@ impl<'a> Player<'a> {
             "committed" => self
                 .program
                 .committed(client, &[self.partition(step)?], 60 * SECOND)
-                .map(|offsets| offsets[0].into()),
+                .map(|offsets| offsets[0].map(|offset| offset.0).into()),
             "commit" => {
                 let offsets = step["offset"]
                     .as_u64()
-                    .map(|offset| self.partition(step).map(|id| vec![(id, offset)]));
+                    .map(|offset| self.partition(step).map(|id| vec![(id, Offset(offset))]));
                 self.program.commit(client, offsets.transpose()?).map(|()| Value::Null)
             }
             "tx" => {
@@ -91,7 +95,7 @@ impl<'a> Player<'a> {
                 let to = match step["offset"].as_u64() {
                     Some(offset) => SeekTo::Offset {
                         partition: id.index,
-                        offset,
+                        offset: Offset(offset),
                     },
                     None if step["offset"] == "beginning" => SeekTo::Earliest,
                     None if step["offset"] == "end" => SeekTo::Latest,

@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::program::{Needs, items};
-use partitura_engine::base::BrokerId;
+use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::log::{Codec, Log, LogEntry, Segment};
 use serde_json::{Value, json};
 
@@ -35,7 +35,9 @@ impl Player<'_> {
             .deleted_segments(self.program.now())
             .map(|deleted| (&deleted.segment, ".deleted"));
         let all = log.segments().iter().map(|segment| (segment, "")).chain(deleted);
-        let is_compressed = log.entries_from(0).any(|entry| entry.batch.codec() != Codec::None);
+        let is_compressed = log
+            .entries_from(Offset::ZERO)
+            .any(|entry| entry.batch.codec() != Codec::None);
         let file = |(segment, suffix): (&Segment, &str)| {
             let name = format!("{:020}.log{suffix}", segment.base);
             let bytes = if is_compressed {

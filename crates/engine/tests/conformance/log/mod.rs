@@ -5,7 +5,7 @@ mod disk;
 
 use crate::Played;
 use crate::program::{MS, Needs, Program, Refusal, SECOND, Settings, classes, fields, items, option, text};
-use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
+use partitura_engine::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::log::Timestamp;
 use partitura_engine::trace::Fact;
@@ -126,7 +126,7 @@ impl<'a> Player<'a> {
         }
         let log = self.program.leader(self.partition(next).ok()?).ok()?.log();
         let is_open = log.last_stable(log.end()) < log.end();
-        (is_open && next["result"]["offsets"][0] == log.end()).then_some(next)
+        (is_open && next["result"]["offsets"][0] == log.end().0).then_some(next)
     }
 
     pub(crate) fn finish_background(&mut self) {
@@ -187,8 +187,8 @@ impl<'a> Player<'a> {
                 let partition = self.partition(step)?;
                 let before = step["before"]
                     .as_u64()
-                    .unwrap_or(self.program.leader(partition)?.high_watermark());
-                match self.program.delete_records(partition, before)? {
+                    .unwrap_or(self.program.leader(partition)?.high_watermark().0);
+                match self.program.delete_records(partition, Offset(before))? {
                     Ok(start) => json!({ "low_watermark": start }),
                     Err(error) => clients::error(partitura_engine::local_call::Exception::Of(error)),
                 }
@@ -262,7 +262,7 @@ impl<'a> Player<'a> {
             "max-timestamp" => listed(OffsetSpec::MaxTimestamp)?,
             time => listed(OffsetSpec::Since(self.timestamp(time)?))?,
         };
-        Ok(json!({ "offset": if offset == UNKNOWN_OFFSET { -1 } else { offset.cast_signed() } }))
+        Ok(json!({ "offset": if offset == UNKNOWN_OFFSET.0 { -1 } else { offset.cast_signed() } }))
     }
 
     fn isr(&self, topic: &str) -> Value {
@@ -380,9 +380,9 @@ impl<'a> Player<'a> {
                     let end = self.program.leader(id)?.high_watermark();
                     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
                     let metrics = [
-                        or_dash(committed),
+                        or_dash(committed.map(|offset| offset.0)),
                         end.to_string(),
-                        or_dash(committed.map(|offset| end - offset)),
+                        or_dash(committed.map(|offset| (end - offset).offsets())),
                     ];
                     Ok(if first == group && words[3..6] == metrics {
                         line.clone()

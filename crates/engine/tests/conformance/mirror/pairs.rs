@@ -21,7 +21,7 @@ pub(super) fn play(recording: &Value) -> Result<Results, Needs> {
         let (every, below) = numbers.ok_or_else(|| format!("the step {step}"))?;
         (0..below)
             .step_by(every.max(1) as usize)
-            .for_each(|at| store.add(at, at));
+            .for_each(|at| store.add(Offset(at), Offset(at)));
     }
     let asked = fields(&recording["seen"]).filter_map(|(name, _)| Some((name.clone(), offset_in(name)?)));
     let mut results: Results = asked
@@ -33,7 +33,7 @@ pub(super) fn play(recording: &Value) -> Result<Results, Needs> {
 
 /// The `N` of `translated:N`.
 fn offset_in(name: &str) -> Option<Offset> {
-    name.rsplit_once("translated:")?.1.parse().ok()
+    name.rsplit_once("translated:")?.1.parse().ok().map(Offset)
 }
 
 /// Whether lost pairs explain a translated offset after one large `send`.
@@ -53,9 +53,9 @@ pub(super) fn may_be_lost(recording: &Value, name: &str, played: &Value, recorde
         let mut store = OffsetSyncStore::default();
         let pairs = (0..sent).step_by(every as usize);
         let written = pairs.filter(|at| *at < IN_FLIGHT * every || random.below(100) >= lost_percent);
-        written.for_each(|at| store.add(at, at));
-        if store.kept().last() != Some(&(sent - 1)) {
-            store.add(sent - 1, sent - 1);
+        written.for_each(|at| store.add(Offset(at), Offset(at)));
+        if store.kept().last() != Some(&Offset(sent - 1)) {
+            store.add(Offset(sent - 1), Offset(sent - 1));
         }
         store.translate(committed)
     };

@@ -219,7 +219,7 @@ impl<'a> Player<'a> {
             if at >= self.samples.len() as u64 * SAMPLE_US {
                 let offsets = self.committed(East, SOURCE).zip(self.committed(West, COPY));
                 self.samples
-                    .push((at, offsets.map(|(source, remote)| source.saturating_sub(remote))));
+                    .push((at, offsets.map(|(source, remote)| source.since(remote).offsets())));
             }
         }
     }
@@ -243,7 +243,7 @@ impl<'a> Player<'a> {
     fn commit(&mut self, region: Region, topic: &str, offset: &Value) -> Result<(), Needs> {
         let Some(offset) = offset.as_u64() else { return Ok(()) };
         if (region, topic) == (East, SOURCE) {
-            self.commits.push(offset);
+            self.commits.push(Offset(offset));
         }
         self.act(region, &format!("commit-offsets:{GROUP}:{topic}-0={offset}"))
     }

@@ -25,7 +25,7 @@ impl Player<'_> {
     fn records_by_partition(&self, region: Region, topic: &str, skips_aborted: bool) -> Vec<u64> {
         let count = |log: &Log| {
             let entries = log
-                .entries_from(0)
+                .entries_from(Offset::ZERO)
                 .filter(|entry| !(skips_aborted && log.is_aborted(entry)));
             entries.flat_map(LogEntry::records).count() as u64
         };
@@ -70,7 +70,7 @@ impl Player<'_> {
 
     /// Notes all results. Their names begin with `prefix`.
     pub(super) fn look(&mut self, prefix: &str) {
-        let end = |region, topic| self.logs(region, topic).iter().map(|log| log.end()).sum::<u64>();
+        let end = |region, topic| self.logs(region, topic).iter().map(|log| log.end().0).sum::<u64>();
         let settings = self.region(West).authoritative_image().configs.of("topics/east.orders");
         let names = |region| self.region(region).authoritative_image().topics.values();
         let twice_copied = names(East)

@@ -126,7 +126,7 @@ impl<'a> Player<'a> {
         let partitions = self.program.partitions(self.topic_of(step)).into_iter();
         let offset = |id| self.program.world.committed_offset(text(&step["group"]), id).flatten();
         partitions
-            .filter_map(|id| Some((id.index.to_string(), offset(id)?)))
+            .filter_map(|id| Some((id.index.to_string(), offset(id)?.0)))
             .collect()
     }
 

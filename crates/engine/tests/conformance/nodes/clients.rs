@@ -42,7 +42,10 @@ impl<'a> Player<'a> {
                 records.map(|records| polled(&records))
             }
             "commit" => self.program.commit(client, None).map(|()| json!("ok")),
-            "position" => self.program.position(client, self.partition(step)?).map(Value::from),
+            "position" => self
+                .program
+                .position(client, self.partition(step)?)
+                .map(|offset| offset.0.into()),
             _ => self.move_consumer(client, step).map(|()| Ok(Value::Null))?,
         };
         Ok(result.unwrap_or_else(error))
@@ -66,7 +69,13 @@ impl<'a> Player<'a> {
                 let id = self.partition(step)?;
                 let partition = id.index;
                 let offset = step["offset"].as_u64().ok_or("a seek without an offset")?;
-                let call = ConsumerCall::Seek(SeekTo::Offset { partition, offset }, id.topic);
+                let call = ConsumerCall::Seek(
+                    SeekTo::Offset {
+                        partition,
+                        offset: Offset(offset),
+                    },
+                    id.topic,
+                );
                 self.program.world.call_consumer(client, call);
             }
             _ => self.program.close(client),

@@ -41,11 +41,7 @@ fn spec_named(name: &str) -> Option<OffsetSpec> {
 }
 
 fn signed(offset: Offset) -> i64 {
-    if offset == UNKNOWN_OFFSET {
-        -1
-    } else {
-        offset.cast_signed()
-    }
+    if offset == UNKNOWN_OFFSET { -1 } else { offset.signed() }
 }
 
 /// Kafka 4.4.0 remembers the last copied offset when tiering is turned off and on again, and then frees segments that
@@ -93,7 +89,7 @@ impl<'a> Player<'a> {
             "deleteRecords" => {
                 let partition = self.partition(step)?;
                 let before = step["before"].as_u64().unwrap_or(0);
-                let start = self.program.delete_records(partition, before)?;
+                let start = self.program.delete_records(partition, Offset(before))?;
                 start.map_or_else(
                     |code| error(Exception::Of(code)),
                     |start| json!({ "low_watermark": start }),
@@ -114,7 +110,7 @@ impl<'a> Player<'a> {
         let (spec, offset): (_, i64) = (spec_named(name)?, offset.parse().ok()?);
         let is_there = |program: &mut Program| {
             let listed = program.list_offset(partition, spec, IsolationLevel::ReadUncommitted);
-            listed.is_ok_and(|listed| signed(listed) == offset)
+            listed.is_ok_and(|listed| signed(Offset(listed)) == offset)
         };
         Some(self.program.until(60 * SECOND, is_there))
     }
@@ -142,7 +138,7 @@ impl<'a> Player<'a> {
                 .program
                 .list_offset(partition, *spec, IsolationLevel::ReadUncommitted)
             {
-                state[name] = signed(offset).into();
+                state[name] = signed(Offset(offset)).into();
             }
         }
         Ok(state)
@@ -243,10 +239,10 @@ impl<'a> Player<'a> {
                 partition: self
                     .program
                     .partition(self.topic_of(step), index.parse().unwrap_or(0))?,
-                fetch_offset: offset.as_u64().unwrap_or(0),
+                fetch_offset: Offset(offset.as_u64().unwrap_or(0)),
                 current_leader_epoch: None,
                 last_fetched_epoch: None,
-                log_start: 0,
+                log_start: Offset::ZERO,
                 max_bytes,
                 is_idle: false,
             })

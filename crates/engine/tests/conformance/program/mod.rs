@@ -196,7 +196,9 @@ impl Program {
         isolation: IsolationLevel,
     ) -> Result<u64, Needs> {
         let listed = self.leader(partition)?.list_offset(spec, isolation, self.now());
-        listed.map_err(|error| format!("an answer to ListOffsets, not {error}"))
+        listed
+            .map(|offset| offset.0)
+            .map_err(|error| format!("an answer to ListOffsets, not {error}"))
     }
 
     /// The lines of `kafka-get-offsets --topic TOPIC --time TIME`.

@@ -165,7 +165,7 @@ fn visible(cluster: &Cluster) -> u64 {
     replicas
         .iter()
         .find(|replica| replica.is_leader)
-        .map_or(0, |replica| replica.high_watermark)
+        .map_or(0, |replica| replica.high_watermark.0)
 }
 
 fn above_replicas(recording: &Value, mut cluster: Cluster, results: &mut Results) -> Result<(), String> {
@@ -288,7 +288,7 @@ pub(super) fn unclean(recording: &Value, setup: &Setup, results: &mut Results) -
     let left = replicas
         .iter()
         .find(|replica| replica.is_leader)
-        .map(|replica| replica.log_end as f64);
+        .map(|replica| replica.log_end.0 as f64);
     results.number("records_left", left);
     Ok(())
 }

@@ -128,7 +128,7 @@ fn commit_in_vain(setup: &Setup, crash: Micros) -> Result<(Option<f64>, bool), S
         .last()
         .map(|event| event.at);
     let leaders = cluster.view().replicas.into_iter().filter(|replica| replica.is_leader);
-    let written: u64 = leaders.map(|leader| leader.high_watermark).sum();
+    let written: u64 = leaders.map(|leader| leader.high_watermark.0).sum();
     // A poll returns records that are already fetched, and this application commits after each poll.
     cluster.run_until(thrown + 3 * setup.groups[0].consumer.default_api_timeout_us);
     let read = cluster.since(0).filter(|event| processed(event).is_some()).count() as u64;

@@ -4,7 +4,7 @@
 use super::{node_of, partition, set};
 use crate::program::{MS, Needs, class_name, fields, items, text};
 use partitura_engine::apps::ConsumerCall;
-use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
 use partitura_engine::setup::Setup;
@@ -249,7 +249,7 @@ impl<'s> Application<'s> {
                         member: "".into(),
                         instance: None,
                         generation: None,
-                        offsets: vec![(input, u64::from(self.sent).into())],
+                        offsets: vec![(input, Offset(self.sent.into()).into())],
                     }))
                 })
             }
@@ -295,7 +295,7 @@ impl<'s> Application<'s> {
                 Some(Done {
                     at: event.at,
                     partition,
-                    value: offset,
+                    value: offset.0,
                 })
             }
             _ => None,

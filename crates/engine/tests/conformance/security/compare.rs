@@ -4,7 +4,7 @@
 use super::application::{Application, Role};
 use super::{Player, partition};
 use crate::program::{Needs, SECOND, fields, items, text};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, Offset};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -163,7 +163,7 @@ impl Player<'_> {
                     .as_str()
                     .filter(|_| application.role != Role::Share)
                 {
-                    let committed = self.world.committed_offset(group, id).flatten().unwrap_or(0);
+                    let committed = self.world.committed_offset(group, id).flatten().unwrap_or(Offset::ZERO);
                     has_read.push((topic.clone(), committed, read.iter().max().map_or(0, |last| last + 1)));
                 }
             }

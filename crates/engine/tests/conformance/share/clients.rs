@@ -4,7 +4,7 @@ use super::results::{deliveries, listed, merged, said};
 use super::{MS, START, exception, has_one_plain_producer, settings_of};
 use crate::log;
 use crate::program::Program;
-use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::client::share_consumer::{Acknowledged, Delivered, IllegalCall, ShareConsumerConfig};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::server::share::{AcknowledgementMode, ShareCall, ShareGroupSetup};
@@ -230,7 +230,7 @@ impl<'a> Clients<'a> {
             number,
             ShareCall::Acknowledge {
                 partition: step["partition"].as_u64().unwrap_or(0) as u16,
-                offset: step["offset"].as_u64().ok_or("an offset")?,
+                offset: Offset(step["offset"].as_u64().ok_or("an offset")?),
                 kind: kind(step["type"].as_str().unwrap_or_default())?,
             },
         );
@@ -299,7 +299,13 @@ impl<'a> Clients<'a> {
     pub(super) fn callbacks(&mut self, name: &str) -> Value {
         let number = self.number(name);
         let told = self.take_told(number).into_iter();
-        merged(told.map(|told| (told.partition.to_string(), told.offsets, said(told.error))))
+        merged(told.map(|told| {
+            (
+                told.partition.to_string(),
+                told.offsets.iter().map(|offset| offset.0).collect(),
+                said(told.error),
+            )
+        }))
     }
 
     pub(super) fn lock_ms(&self, name: &str) -> u64 {
@@ -331,7 +337,7 @@ impl<'a> Clients<'a> {
             let mut leaders: Vec<(u16, u64)> = replicas
                 .iter()
                 .filter(|r| r.is_leader)
-                .map(|r| (r.partition, r.log_end))
+                .map(|r| (r.partition, r.log_end.0))
                 .collect();
             leaders.sort_unstable();
             leaders.into_iter().map(|(_, end)| end).collect()
@@ -363,7 +369,9 @@ impl<'a> Clients<'a> {
         let image = world.authoritative_image();
         let partition = image.topic(topic).map(|(topic, _)| topic.partition_at(0));
         let leader = partition.and_then(|id| world.broker_of(image.leader(id)?)?.replica(id));
-        let entries = leader.into_iter().flat_map(|leader| leader.log.entries_from(0));
+        let entries = leader
+            .into_iter()
+            .flat_map(|leader| leader.log.entries_from(Offset::ZERO));
         let letters = entries.flat_map(|entry| entry.records().zip(entry.batch.dead_letter_headers()));
         let letters = letters.map(|((offset, letter), headers)| {
             let headers = BTreeMap::from(headers.entries());

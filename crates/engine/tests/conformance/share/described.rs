@@ -49,7 +49,7 @@ pub(super) fn offsets(
     let row = |(partition, offsets): &(u16, Option<ShareOffsets>)| {
         let mut row = vec![group.to_owned(), topic.to_owned(), partition.to_string()];
         row.extend(leader_epochs.map(|epochs| number(epochs.get(usize::from(*partition)).map(|n| u64::from(*n)))));
-        row.extend([number(offsets.map(|o| o.start)), number(offsets.map(|o| o.lag))]);
+        row.extend([number(offsets.map(|o| o.start.0)), number(offsets.map(|o| o.lag))]);
         row
     };
     Printed {

@@ -1,7 +1,7 @@
 //! Brings the recorded and the simulated results of share consumers into one form.
 
 use super::{class, exception, strings};
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::client::share_consumer::Delivered;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -45,7 +45,7 @@ pub(super) fn deliveries(expected: &Value) -> Value {
         let delivery_count = number("delivery") as u16;
         offsets.into_iter().map(move |offset| Delivered {
             partition,
-            offset,
+            offset: Offset(offset),
             delivery_count,
         })
     });

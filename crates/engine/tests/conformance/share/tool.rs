@@ -2,7 +2,7 @@
 
 use super::described;
 use super::described::Printed;
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::sim::World;
 
 /// The lines that the tool prints.
@@ -103,7 +103,7 @@ fn reset<'a>(
     let mut printed = vec!["GROUP TOPIC PARTITION NEW-OFFSET".to_owned()];
     for partition in partitions {
         if execute {
-            let done = world.reset_share_offsets(group, partition, to);
+            let done = world.reset_share_offsets(group, partition, Offset(to));
             done.map_err(|error| format!("a reset that ends in {error}"))?;
         }
         printed.push(format!("{group} {name} {partition} {to}"));

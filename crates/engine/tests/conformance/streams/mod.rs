@@ -228,7 +228,7 @@ impl<'s> Player<'s> {
                     let log = logs.find(|(partition, _)| *partition == owned.partition);
                     let rest = log
                         .into_iter()
-                        .flat_map(|(_, log)| log.entries_from(owned.committed.unwrap_or(0)));
+                        .flat_map(|(_, log)| log.entries_from(owned.committed.unwrap_or(Offset::ZERO)));
                     owned.has_position
                         && rest
                             .flat_map(LogEntry::records)

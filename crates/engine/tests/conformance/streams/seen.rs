@@ -5,7 +5,7 @@ use super::sending::EVENT_ZERO;
 use super::topology::{INPUT, LETTERS, OUTPUT};
 use crate::program::{Needs, SECOND, text};
 use partitura_engine::apps::application::StreamRefusal;
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::log::{LogEntry, Record, Timestamp};
 use partitura_engine::trace::Fact;
@@ -83,7 +83,7 @@ impl Player<'_> {
                 let offsets = self
                     .logs(INPUT)
                     .filter_map(|(id, _)| self.world.committed_offset(reader, id).flatten());
-                offsets.sum::<u64>().into()
+                offsets.map(|offset| offset.0).sum::<u64>().into()
             }
             "state" => {
                 let mut consumers = self.running.iter().flat_map(|who| &self.processes[who]);
@@ -156,7 +156,11 @@ impl Player<'_> {
                     .find(|marker| marker.producer_id == producer)
                     .is_some_and(|marker| marker.commit)
             };
-            for batch in log.entries_from(0).filter(is_committed).map(|entry| &entry.batch) {
+            for batch in log
+                .entries_from(Offset::ZERO)
+                .filter(is_committed)
+                .map(|entry| &entry.batch)
+            {
                 output.extend(batch.records().iter().enumerate().map(|(index, record)| Written {
                     partition: partition.index,
                     record: *record,

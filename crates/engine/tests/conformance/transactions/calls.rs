@@ -113,7 +113,7 @@ impl<'a> Player<'a> {
 
     fn offsets(&self, given: &Value) -> Result<Vec<(PartitionId, Offset)>, Needs> {
         fields(given)
-            .map(|(name, offset)| Ok((self.partition(name)?, offset.as_u64().unwrap_or(0))))
+            .map(|(name, offset)| Ok((self.partition(name)?, Offset(offset.as_u64().unwrap_or(0)))))
             .collect()
     }
 
@@ -253,7 +253,7 @@ impl<'a> Player<'a> {
                 &owned,
                 owned
                     .iter()
-                    .map(|id| self.program.position(client, *id).map(Some))
+                    .map(|id| self.program.position(client, *id).map(|offset| Some(offset.0)))
                     .collect(),
             ),
             "currentLag" => (
@@ -265,7 +265,8 @@ impl<'a> Player<'a> {
             ),
             "committed" => {
                 let time_us = args["timeout_ms"].as_u64().unwrap_or(60_000) * MS;
-                (&named, self.program.committed(client, &named, time_us))
+                let numbers = |offsets: Vec<Option<Offset>>| offsets.iter().map(|offset| Some((*offset)?.0)).collect();
+                (&named, self.program.committed(client, &named, time_us).map(numbers))
             }
             "endOffsets" => {
                 let isolation = self.program.consumer(client).config().isolation;

@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::program::{MS, Needs, fields, items, text};
-use partitura_engine::base::{PartitionId, ProducerId};
+use partitura_engine::base::{Offset, PartitionId, ProducerId};
 use partitura_engine::log::{LogEntry, sequence_after};
 use partitura_engine::wire::{IsolationLevel, OffsetSpec};
 use serde_json::{Value, json};
@@ -110,7 +110,7 @@ impl Player<'_> {
                 // The recording has no keys for some batches.
                 let keyed = items(recorded).filter(|line| line.get("key").is_some());
                 let keyed: Vec<u64> = keyed.filter_map(|line| line["offset"].as_u64()).collect();
-                log.entries_from(0)
+                log.entries_from(Offset::ZERO)
                     .flat_map(|entry| self.lines_of(entry, &keyed))
                     .collect()
             }
@@ -134,7 +134,7 @@ impl Player<'_> {
                 let records = self.program.results(reader).records.iter();
                 records
                     .filter(|record| record.partition == id)
-                    .map(|record| record.offset)
+                    .map(|record| record.offset.0)
                     .collect()
             }
         })
@@ -151,22 +151,22 @@ impl Player<'_> {
         let producer = self.producer_name(sequence.producer_id);
         let line = |offset: u64| json!({ "offset": offset, "producer": producer, "epoch": sequence.epoch, "leader_epoch": entry.leader_epoch });
         if let Some(marker) = batch.marker() {
-            let mut line = line(entry.base_offset);
+            let mut line = line(entry.base_offset.0);
             line["marker"] = if marker.commit { "COMMIT" } else { "ABORT" }.into();
             line["coordinator_epoch"] = marker.coordinator_epoch.into();
             return vec![line];
         }
         let dictionary = self.program.world.dictionary();
         let lines = entry.records().map(|(offset, record)| {
-            let mut line = line(offset);
-            line["sequence"] = sequence_after(sequence.base, (offset - entry.base_offset) as u32).into();
+            let mut line = line(offset.0);
+            line["sequence"] = sequence_after(sequence.base, (offset - entry.base_offset).offsets() as u32).into();
             line["plain"] = batch.transaction().is_none().into();
             line["value"] = record
                 .value
                 .filter(|_| !record.is_tombstone())
                 .map(|value| dictionary.value_text(value))
                 .into();
-            if keyed.contains(&offset) {
+            if keyed.contains(&offset.0) {
                 line["key"] = record.key.map(|key| &**dictionary.key_text(key)).into();
             }
             line
@@ -213,8 +213,9 @@ impl Player<'_> {
             let end = self.program.leader(id)?.high_watermark();
             if committed.is_some() || recorded.get(&name).is_some() {
                 let or_dash = |number: Option<u64>| number.map_or(json!("-"), Value::from);
-                let lag = committed.map(|offset| end.saturating_sub(offset));
-                described[name] = json!({ "current": or_dash(committed), "end": end, "lag": or_dash(lag) });
+                let lag = committed.map(|offset| end.since(offset).offsets());
+                described[name] =
+                    json!({ "current": or_dash(committed.map(|offset| offset.0)), "end": end, "lag": or_dash(lag) });
             }
         }
         Ok(described)

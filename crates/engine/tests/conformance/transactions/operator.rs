@@ -2,7 +2,7 @@
 
 use super::{Player, needs};
 use crate::program::{MS, Needs, SECOND, Settings, items, option, text};
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::local_call::ProducerCall;
 use partitura_engine::sim::Command;
@@ -32,7 +32,7 @@ impl Player<'_> {
             ["DeleteRecords", partition, "before", _] => {
                 let start = self
                     .program
-                    .delete_records(self.partition(partition)?, number("before")?)?;
+                    .delete_records(self.partition(partition)?, Offset(number("before")?))?;
                 self.compare(act, &json!(start.ok()), &step["returns"]);
             }
             ["Admin.deleteTopics"] => {
@@ -80,7 +80,7 @@ impl Player<'_> {
                 let aborted = self
                     .program
                     .world
-                    .abort_transaction(partition, number("--start-offset")?);
+                    .abort_transaction(partition, Offset(number("--start-offset")?));
                 self.compare(act, &json!(u8::from(aborted.is_err())), &step["exit"]);
             }
             ["kafka-transactions", "find-hanging", ..] => {

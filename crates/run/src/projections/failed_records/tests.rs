@@ -72,18 +72,18 @@ impl Fixture {
 #[test]
 fn a_failed_record_blocks_from_its_first_failure_until_it_is_processed() {
     let mut fixture = Fixture::new();
-    fixture.failed(100, 7, 1);
-    fixture.failed(200, 7, 2);
+    fixture.failed(100, Offset(7), 1);
+    fixture.failed(200, Offset(7), 2);
     let stands = fixture.records.blocking()[0];
-    assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
-    fixture.processed(300, MAIN, 7, 250);
+    assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, Offset(7)));
+    fixture.processed(300, MAIN, Offset(7), 250);
     assert!(fixture.records.blocking().is_empty());
 }
 
 #[test]
 fn a_record_that_is_sent_on_at_once_blocks_nothing() {
     let mut fixture = Fixture::new();
-    fixture.failed(100, 7, 1);
+    fixture.failed(100, Offset(7), 1);
     let subject = fixture.subject;
     let sent_on = |why, offset| Fact::RecordSentOn {
         partition: at(MAIN),
@@ -94,10 +94,10 @@ fn a_record_that_is_sent_on_at_once_blocks_nothing() {
         due_us: 1_100,
         why,
     };
-    fixture.tell(100, sent_on(FailureWhy::Poison, 7));
-    fixture.tell(150, sent_on(FailureWhy::Follows, 8));
-    fixture.processed(200, MAIN, 9, 150);
-    fixture.processed(1_100, RETRY, 0, 1_050);
+    fixture.tell(100, sent_on(FailureWhy::Poison, Offset(7)));
+    fixture.tell(150, sent_on(FailureWhy::Follows, Offset(8)));
+    fixture.processed(200, MAIN, Offset(9), 150);
+    fixture.processed(1_100, RETRY, Offset::ZERO, 1_050);
     assert!(fixture.records.blocking().is_empty());
     let main = fixture.records.counts(ConsumerRole::Main);
     assert_eq!(main.processed, 1);

@@ -2,14 +2,16 @@
 
 use crate::projections::traffic::{Meter, RecordId};
 use partitura_engine::base::{Micros, Offset};
+use smart_default::SmartDefault;
 use std::collections::VecDeque;
 
 /// The flow of records at one point in the system: the rate, and samples of recent records.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 pub struct RecordFlow {
     meter: Meter<1_000>,
     /// The first record of each recent time slot, for each slot length in [`Self::SLOT_BITS`].
     samples: [VecDeque<(Micros, RecordId)>; Self::SLOT_BITS.len()],
+    #[default(Offset::ZERO)]
     reached: Offset,
 }
 

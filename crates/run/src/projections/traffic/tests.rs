@@ -1,7 +1,7 @@
 use super::*;
 use crate::{Plan, Run};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, Offset};
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
 use std::rc::Rc;
@@ -76,7 +76,7 @@ fn listed_events_are_named_and_know_their_turn() {
 fn a_record_that_workers_have_overtaken_is_not_processed_again() {
     let mut work = ConsumerActivity::default();
     work.has_workers = true;
-    let again = [0, 4, 2, 3, 2, 1, 4, 5].map(|offset| work.pass(0, offset));
+    let again = [0, 4, 2, 3, 2, 1, 4, 5].map(|offset| work.pass(0, Offset(offset)));
     assert_eq!(again, [false, false, false, false, true, false, true, false]);
     let run = lesson_at("many-workers", 80_000_000);
     let mut last = run.projections().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
@@ -86,12 +86,12 @@ fn a_record_that_workers_have_overtaken_is_not_processed_again() {
 #[test]
 fn skipped_records_count_until_the_group_goes_back_to_them() {
     let mut work = ConsumerActivity::default();
-    work.pass(0, 99);
-    work.move_to(0, 200);
-    work.pass(0, 200);
+    work.pass(0, Offset(99));
+    work.move_to(0, Offset(200));
+    work.pass(0, Offset(200));
     // Each offset stands for the log start at a reset to the earliest offset.
     let skipped = [200, 150, 50].map(|offset| {
-        work.move_to(0, offset);
+        work.move_to(0, Offset(offset));
         work.skipped(0)
     });
     assert_eq!(skipped, [100, 50, 0]);

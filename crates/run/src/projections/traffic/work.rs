@@ -3,6 +3,7 @@
 use super::{RecordId, grown};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::trace::Event;
+use smart_default::SmartDefault;
 use std::collections::VecDeque;
 use std::ops::Range;
 
@@ -73,12 +74,14 @@ struct HandlerWork {
     polled_us: Micros,
 }
 
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, SmartDefault)]
 struct PartitionWork {
     position: Option<Offset>,
+    #[default(Offset::ZERO)]
     reached: Offset,
     skipped: u64,
     last_skipped: Option<Offset>,
+    #[default(Offset::ZERO)]
     committed: Offset,
 }
 
@@ -185,7 +188,7 @@ impl ConsumerActivity {
         // An overtaken offset splits its range in two. Any other one leaves a gap between `reached` and itself.
         let unfinished = match &containing {
             Some((_, offsets)) => [offsets.start..offset, offset + 1..offsets.end],
-            None => [reached..offset, 0..0],
+            None => [reached..offset, Offset::ZERO..Offset::ZERO],
         };
         let unfinished = unfinished.into_iter().filter(|offsets| !offsets.is_empty());
         self.overtaken.extend(unfinished.map(|offsets| (partition, offsets)));
@@ -210,7 +213,7 @@ impl ConsumerActivity {
         for (own, jump) in &mut self.jumps {
             if *own == partition && offset < jump.end {
                 let end = offset.max(jump.start);
-                work.skipped -= jump.end - end;
+                work.skipped -= (jump.end - end).offsets();
                 jump.end = end;
             }
         }
@@ -224,7 +227,7 @@ impl ConsumerActivity {
             let first_unread = position.max(work.reached);
             if first_unread < offset {
                 work.last_skipped = Some(first_unread);
-                work.skipped += offset - first_unread;
+                work.skipped += (offset - first_unread).offsets();
                 if self.jumps.len() == Self::MAX_JUMPS {
                     self.jumps.pop_front();
                 }

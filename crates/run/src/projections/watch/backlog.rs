@@ -72,7 +72,7 @@ impl Backlog {
     pub(super) fn new(group: GroupIndex, now_us: Micros, usual_us: Micros) -> Self {
         Self {
             group,
-            position: 0,
+            position: Offset::ZERO,
             consumer: 0,
             is_reassigned: false,
             usual_us,
@@ -95,7 +95,7 @@ impl Backlog {
         // and got it back. They are added to all earlier samples, so that this step does not look like a growing lag.
         if consumer != self.consumer || (self.is_reassigned && position < self.position) {
             self.is_reassigned = false;
-            let repeated = self.position.saturating_sub(position);
+            let repeated = self.position.since(position).offsets();
             self.samples
                 .iter_mut()
                 .flatten()
@@ -111,14 +111,14 @@ impl Backlog {
 
     /// Samples the backlog, and adds its change to `change`, the total for its consumer.
     pub(super) fn sample(&mut self, high_watermark: Offset, change: &mut BacklogChange) {
-        let records = high_watermark.saturating_sub(self.position);
+        let records = high_watermark.since(self.position).offsets();
         let samples = self.samples.get_or_insert([(high_watermark, records); SAMPLES]);
         samples.rotate_right(1);
         samples[0] = (high_watermark, records);
         let (_, last_records) = samples[1];
         let (old_end, old_records) = samples[SAMPLES - 1];
         // The high watermark goes back when committed records are lost.
-        change.arrived += high_watermark.saturating_sub(old_end);
+        change.arrived += high_watermark.since(old_end).offsets();
         change.grown += records.cast_signed() - old_records.cast_signed();
         change.grown_lately += records.cast_signed() - last_records.cast_signed();
     }
@@ -137,9 +137,9 @@ impl Backlog {
         // Hysteresis: a trend ends at half the threshold at which it begins.
         let (min_records, recent_end) = match self.trend {
             None => (MIN_RECORDS, last_end),
-            Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
+            Some(_) => (MIN_RECORDS / 2, Offset(last_end.0.midpoint(high_watermark.0))),
         };
-        let per_s = high_watermark.saturating_sub(old_end) * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
+        let per_s = high_watermark.since(old_end).offsets() * 1_000_000 / (Self::SAMPLE_US * (SAMPLES as u64 - 1));
         // The group keeps up if its backlog is small, or has only records that arrived since the last sample.
         let is_small = records < min_records.max(application.usual_batch_backlog(per_s));
         if is_small || self.position >= recent_end {

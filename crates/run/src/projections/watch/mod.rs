@@ -13,7 +13,9 @@ pub(crate) use unacknowledged::Unacknowledged;
 
 use crate::high_watermark::HighWatermark;
 use backlog::{Backlog, BacklogChange};
-use partitura_engine::base::{BrokerId, GroupIndex, Micros, NodeId, NodeSet, PartitionId, ShortMap, TopicIndex, grown};
+use partitura_engine::base::{
+    BrokerId, GroupIndex, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, TopicIndex, grown,
+};
 use partitura_engine::command::CommandFact;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact};
@@ -188,7 +190,7 @@ impl SymptomWatch {
                 is_resent,
                 ..
             } => (partition, offset, Some(if is_resent { 0 } else { -1 })),
-            Fact::OffsetsSkipped { partition, from, to } => (partition, to, Some((to - from).cast_signed())),
+            Fact::OffsetsSkipped { partition, from, to } => (partition, to, Some((to - from).offsets().cast_signed())),
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => (partition, offset + 1, Some(1)),
@@ -221,10 +223,9 @@ impl SymptomWatch {
             // Workers overtake a record that is stuck, so their last offset says nothing about the backlog. Their
             // position moves by the number of finished offsets instead.
             let position = match finished_change {
-                Some(change) if application.workers > 1 => backlog
-                    .position
-                    .saturating_add_signed(change)
-                    .min(watched.high_watermark.offset),
+                Some(change) if application.workers > 1 => {
+                    Offset(backlog.position.0.saturating_add_signed(change)).min(watched.high_watermark.offset)
+                }
                 _ => position,
             };
             backlog.read(event.node.number(), position, watched.high_watermark.offset);

@@ -92,7 +92,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let broker = brokers.max_by_key(|broker| broker.heat_permille)?;
     let heat = broker.heat_permille.filter(|heat| *heat >= BROKER_LIMIT_PERMILLE)?;
     let leaders = view.replicas.iter().filter(|replica| replica.is_leader);
-    let unreplicated: u64 = leaders.map(|log| log.log_end.saturating_sub(log.high_watermark)).sum();
+    let unreplicated: u64 = leaders.map(|log| log.log_end.since(log.high_watermark).offsets()).sum();
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
     // Records pile up in the leaders or in the producers. The larger pile counts.

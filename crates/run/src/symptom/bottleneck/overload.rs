@@ -160,8 +160,8 @@ impl ConsumerLoad<'_> {
         let end = self.focus.leader_of(self.partition)?.log().end();
         // The sample covers the last two seconds, or more if they have few records. `of_partition` is the partition's
         // incoming rate. A long range is thinned out to roughly `SAMPLES` offsets.
-        let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
-        let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
+        let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end.0);
+        let offsets = (end - records).until(end).step_by((records / SAMPLES).max(1) as usize);
         let mut counts = ShortMap::<KeyId, u32>::new();
         let mut sampled = 0_u32;
         for record in offsets.filter_map(|offset| self.focus.record_at(self.partition, offset)) {

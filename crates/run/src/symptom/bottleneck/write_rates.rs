@@ -51,12 +51,12 @@ fn per_second(log: &Log, now: Micros) -> u32 {
     let mut first = log.start();
     let mut last = log.end();
     while first < last {
-        let middle = first.midpoint(last);
+        let middle = first + (last - first).offsets() / 2;
         if is_recent(middle) {
             last = middle;
         } else {
             first = middle + 1;
         }
     }
-    u32::try_from((log.end() - first) * 1_000_000 / WINDOW_US).unwrap_or(u32::MAX)
+    u32::try_from((log.end() - first).offsets() * 1_000_000 / WINDOW_US).unwrap_or(u32::MAX)
 }

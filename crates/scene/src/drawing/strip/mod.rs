@@ -45,9 +45,10 @@ const MIN_LABELLED_LENGTH: f64 = 16.0;
 const MAX_COUNTABLE: u64 = 6;
 
 /// What a strip must show of a log.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, smart_default::SmartDefault)]
 pub(crate) struct StripContent {
     /// From the log start offset to the log end offset.
+    #[default(Offset::ZERO..Offset::ZERO)]
     pub(crate) offsets: Range<Offset>,
     /// The oldest offset that must be in view, such as that of the slowest reader.
     pub(crate) cursor: Option<Offset>,
@@ -56,11 +57,17 @@ pub(crate) struct StripContent {
 }
 
 impl StripContent {
+    /// Lays out the log in `rect`.
+    pub(crate) fn strip(&self, rect: Rect, pitch: Pitch) -> Strip {
+        Strip::new(rect, pitch, self.offsets.start.0..self.offsets.end.0)
+    }
+
     /// Returns what the strips of a partition's replicas must show, so that an offset has the same place in all `logs`.
     pub(crate) fn aligned(logs: &[&Log], per_s: f64) -> Self {
         let ends = || logs.iter().map(|log| log.end());
         Self {
-            offsets: logs.iter().map(|log| log.start()).min().unwrap_or(0)..ends().max().unwrap_or(0),
+            offsets: logs.iter().map(|log| log.start()).min().unwrap_or(Offset::ZERO)
+                ..ends().max().unwrap_or(Offset::ZERO),
             // The shortest log keeps its last record in view.
             cursor: ends().min().map(|end| end.saturating_sub(1)),
             per_s,
@@ -78,7 +85,7 @@ impl Sheet<'_> {
             std::slice::from_ref(content),
             None,
         );
-        Strip::new(rect, pitch, content.offsets.clone())
+        content.strip(rect, pitch)
     }
 
     /// Returns the offsets of the named records near the end of `log`, the newest first.
@@ -110,7 +117,7 @@ impl Sheet<'_> {
 
         let width_for = |text: &str| Tile::width_for(text, self.min_font) + CELL_PADDING;
         // A cell holds at least one wide letter. If it can, it holds an offset of three digits or more, or else of two.
-        let offset_widths = [width_for(&end.max(100).to_string()), width_for("10")];
+        let offset_widths = [width_for(&end.max(Offset(100)).to_string()), width_for("10")];
         let mut width = plain.max(width_for("M"));
         for wanted in offset_widths {
             if wanted * MIN_CELLS <= rect.w {
@@ -135,7 +142,7 @@ impl Sheet<'_> {
     /// Labels the backlog of the strip `part`, which begins at `cursor`, with its size `waiting`. Returns `false` if
     /// it has not: a backlog of a few cells can be counted, and gets no label.
     pub(crate) fn count_backlog(&mut self, part: &str, strip: &Strip, cursor: Offset, waiting: u64, ink: Ink) -> bool {
-        let left = strip.border(cursor);
+        let left = strip.border(cursor.0);
         let right = strip.end();
         // A backlog needs a label if its cells cannot be counted: the strip is zoomed out, or they fill over half of
         // it.

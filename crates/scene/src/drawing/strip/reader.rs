@@ -154,7 +154,7 @@ impl Sheet<'_> {
             .into_iter()
             .filter(|leg| (leg.stop, leg.partition) == (Stop::Consumer, partition))
         {
-            let cell = strip.cell(leg.offset);
+            let cell = strip.cell(leg.offset.0);
             // The line begins at the cursor, which is beside the cell.
             let route = [cell.centre()].into_iter().chain(line.points().skip(1)).collect();
             // The 0 names the log in which a record lands. It is unused, because this leg ends at a consumer.

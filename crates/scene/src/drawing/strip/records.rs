@@ -117,17 +117,17 @@ impl<'a> LogPicture<'a> {
         } else {
             0.0
         };
-        self.strip.slot(self.strip.border(self.end) + docked)
+        self.strip.slot(self.strip.border(self.end.0) + docked)
     }
 
     /// Whether the log ends so far behind that of another replica that all its records are left of the strip.
     fn is_out_of_view(&self) -> bool {
-        self.end > 0 && self.log.records() > 0 && !self.strip.shows(self.end - 1)
+        self.end > 0 && self.log.records() > 0 && !self.strip.shows((self.end - 1).0)
     }
 
     /// Returns the newest record. In a log with transactions, markers follow it.
     fn last_record(&self) -> Option<StoredRecord> {
-        let mut newest = (0..self.end).rev().take(MAX_TRAILING_MARKERS + 1);
+        let mut newest = Offset::ZERO.until(self.end).rev().take(MAX_TRAILING_MARKERS + 1);
         newest.find_map(|offset| self.record_at(offset))
     }
 
@@ -158,13 +158,13 @@ impl Sheet<'_> {
         } else {
             self.band(picture)
         };
-        let records = Shape::group(0, Placement::Strip(strip.scale(picture.end)), shapes);
+        let records = Shape::group(0, Placement::Strip(strip.scale(picture.end.0)), shapes);
         // If all records have scrolled out of view, the last one stays at the left edge, so that the log does not look
         // empty. With `shows_last`, it also keeps a full cell on a band, so that it can be clicked.
         let has_last = picture.is_out_of_view() || (picture.shows_last && !strip.has_cells());
         let last = if has_last { picture.last_record() } else { None };
         let last = last.map(|record| {
-            let tile = self.stored_tile(picture, &record, strip.cell(record.strip_offset));
+            let tile = self.stored_tile(picture, &record, strip.cell(record.strip_offset.0));
             if picture.shows_last && !tile.is_named() {
                 self.note_stored(&tile, record);
             }
@@ -193,10 +193,10 @@ impl Sheet<'_> {
     /// its own, which lies in front of the layers.
     fn cells(&mut self, picture: &LogPicture) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        for (offset, rect) in picture.strip.records(picture.end) {
-            let Some(record) = picture.record_at(offset) else {
+        for (offset, rect) in picture.strip.records(picture.end.0) {
+            let Some(record) = picture.record_at(Offset(offset)) else {
                 // The log has this offset, but no record there: a marker, or a gap that compaction has left.
-                if let Some(log_offset) = (picture.own_offset)(offset) {
+                if let Some(log_offset) = (picture.own_offset)(Offset(offset)) {
                     shapes.push(Shape::group(
                         offset,
                         Placement::Layout,
@@ -234,9 +234,9 @@ impl Sheet<'_> {
             Some(offsets) => offsets.to_vec(),
             None => self.named_offsets(picture.log),
         };
-        offsets.retain(|offset| *offset < picture.end && (strip.is_zoomed_out() || !strip.shows(*offset)));
+        offsets.retain(|offset| *offset < picture.end && (strip.is_zoomed_out() || !strip.shows(offset.0)));
         sort(&mut offsets);
-        let out_of_view = offsets.iter().filter(|offset| !strip.shows(**offset)).count();
+        let out_of_view = offsets.iter().filter(|offset| !strip.shows(offset.0)).count();
 
         // The records that are out of view come first, and only the newest `MAX_DOCKED` of them stay at the left edge.
         // So that tiles do not overlap, each starts at `free_x` at the earliest.
@@ -245,7 +245,7 @@ impl Sheet<'_> {
             let Some(record) = picture.record_at(offset) else {
                 continue;
             };
-            let mut rect = strip.cell(offset);
+            let mut rect = strip.cell(offset.0);
             rect.x = rect.x.max(free_x).min(strip.rect.right() - rect.w);
             free_x = rect.x + strip.pitch.cell;
             let tile = self.stored_tile(picture, &record, rect);
@@ -308,7 +308,7 @@ impl Sheet<'_> {
         // A part of an offset is worse than none, so offsets are shown only if the log's highest one fits.
         let has_space = tile.has_two_lines() || tile.mark.letters.is_empty();
         let fits = Tile::width_for(&picture.log.end().saturating_sub(1).to_string(), tile.min_font) <= rect.w;
-        tile.offset = (has_space && fits).then_some(record.offset);
+        tile.offset = (has_space && fits).then_some(record.offset.0);
         tile
     }
 
@@ -349,13 +349,13 @@ impl Sheet<'_> {
     fn band(&self, picture: &LogPicture) -> Vec<Shape> {
         let mut stripes: Vec<(Ink, Rect)> = Vec::new();
         let mut veils: Vec<Rect> = Vec::new();
-        for (offset, rect) in picture.strip.records(picture.end) {
-            let record = picture.record_at(offset);
+        for (offset, rect) in picture.strip.records(picture.end.0) {
+            let record = picture.record_at(Offset(offset));
             let ink = match record {
                 Some(record) if (picture.look)(&record) == RecordLook::Lost => Ink::Bad,
                 Some(record) => Ink::without_letters(self.shown.palette.colour(record.id.0)),
                 // A marker, or a gap that compaction has left.
-                None if (picture.own_offset)(offset).is_some() => Ink::Line,
+                None if (picture.own_offset)(Offset(offset)).is_some() => Ink::Line,
                 None => continue,
             };
             // Neighbours of one colour merge into one box.
@@ -368,10 +368,10 @@ impl Sheet<'_> {
             let Some(record) = record else { continue };
             // `rect` can stand for several records, and the cursor can be among them. So the veil covers only the share
             // of its leading records that are pale.
-            let is_pale = |index_in_stripe: &Offset| {
+            let is_pale = |index_in_stripe: &u64| {
                 let look = (picture.look)(&StoredRecord {
-                    offset: record.offset + index_in_stripe,
-                    strip_offset: record.strip_offset + index_in_stripe,
+                    offset: record.offset + *index_in_stripe,
+                    strip_offset: record.strip_offset + *index_in_stripe,
                     ..record
                 });
                 matches!(look, RecordLook::Read | RecordLook::Void | RecordLook::Uncommitted)

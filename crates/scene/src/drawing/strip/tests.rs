@@ -6,6 +6,7 @@ use crate::drawing::tests::drawing;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::playing::{go_to, open};
 use partitura_draw::{RecordLook, Rect, Strip};
+use partitura_engine::base::Offset;
 use partitura_engine::log::LogEntry;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
@@ -22,15 +23,19 @@ pub(crate) struct DrawnLog {
     /// The state that each cell shows.
     pub(crate) looks: Vec<RecordLook>,
     /// The records of the log that the strip could show, by offset. They are not looked up as the strip does it.
-    stored: BTreeMap<u64, RecordId>,
+    stored: BTreeMap<Offset, RecordId>,
     has_records: bool,
 }
 
 impl DrawnLog {
     pub(super) fn new(picture: &LogPicture) -> Self {
         let LogPicture { log, strip, .. } = *picture;
-        let drawn = strip.drawn(picture.end);
-        let start = drawn.clone().find_map(picture.own_offset).unwrap_or(0);
+        let drawn = strip.drawn(picture.end.0);
+        let start = drawn
+            .clone()
+            .map(Offset)
+            .find_map(picture.own_offset)
+            .unwrap_or(Offset::ZERO);
         let length = if strip.has_cells() {
             drawn.end.saturating_sub(drawn.start)
         } else {
@@ -51,7 +56,7 @@ impl DrawnLog {
         let stored = stored.filter(|(offset, _)| *offset >= log.start());
         // The newest records may still be drawn on their way to the strip.
         let mut all = log
-            .entries_between(log.start(), strip.end_offset())
+            .entries_between(log.start(), Offset(strip.end_offset()))
             .flat_map(LogEntry::records);
         Self {
             id: picture.id.to_owned(),
@@ -70,7 +75,7 @@ impl DrawnLog {
         cells.sort_by_key(|(record, _)| record.offset);
         // A named record that has docked or keeps its size lies on its neighbours.
         let is_in_scale = |(record, rect): &(StoredRecord, Rect)| {
-            self.strip.shows(record.strip_offset) && rect.w <= self.strip.pitch.record
+            self.strip.shows(record.strip_offset.0) && rect.w <= self.strip.pitch.record
         };
         cells.retain(is_in_scale);
         let rises = cells.is_sorted_by(|(a, left), (b, right)| a.offset < b.offset && left.right() <= right.x);

@@ -6,6 +6,7 @@
 use super::StripContent;
 use crate::drawing::Sheet;
 use partitura_draw::{Pitch, id_of};
+use partitura_engine::base::Offset;
 use partitura_run::forecast::LogLoad;
 use std::hash::Hash;
 
@@ -51,7 +52,7 @@ impl Sheet<'_> {
         // A strip keeps its full cells until a log no longer fits.
         let all_fit = contents
             .iter()
-            .all(|log| cells.fits(log.offsets.end.saturating_sub(log.offsets.start)));
+            .all(|log| cells.fits(log.offsets.end.since(log.offsets.start).offsets()));
         // After a jump, and at the end of a clip, the zoom reaches its goal at once.
         let step_ms = match self.state.step_ms {
             Some(ms) if !self.style.is_at_rest => ms,
@@ -87,7 +88,8 @@ impl Sheet<'_> {
         let backlog = |log: &StripContent| {
             log.offsets
                 .end
-                .saturating_sub(log.cursor.unwrap_or(u64::MAX).max(log.offsets.start))
+                .since(log.cursor.unwrap_or(Offset::MAX).max(log.offsets.start))
+                .offsets()
         };
 
         // The largest pitches at which the backlog is in view, and at which the strip scrolls slowly enough. With a

@@ -1,7 +1,7 @@
 //! Claims about a broker that goes down, and about one that returns.
 
 use super::{Aftermath, Claim};
-use partitura_engine::base::{BrokerId, NodeId};
+use partitura_engine::base::{BrokerId, NodeId, Offset};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
@@ -231,7 +231,9 @@ fn has_missed_records(after: &Aftermath, partition: &PartitionView, broker: Brok
     let Some(leader) = partition.leader.and_then(log_of) else {
         return false;
     };
-    let next = leader.entries_from(log_of(broker).map_or(0, Log::end)).next();
+    let next = leader
+        .entries_from(log_of(broker).map_or(Offset::ZERO, Log::end))
+        .next();
     // The batch may have no records: it can be a transaction's marker, or compaction has emptied it.
     next.is_some_and(|entry| entry.batch.base_timestamp_us < after.action.at_us)
 }

@@ -208,7 +208,7 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
     if let Some(committed) = partition.committed {
         text += &format!(
             " Committed {}: the next record to read after a restart.",
-            grouped(committed)
+            grouped(committed.0)
         );
     }
     if partition.position.is_none() && partition.committed.is_some() {
@@ -243,7 +243,7 @@ pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: 
         text += &format!(" It is {} behind.", grouped(behind));
     }
     if let Some(position) = partition.position {
-        text += &format!(" Position {}: the next one to process.", grouped(position));
+        text += &format!(" Position {}: the next one to process.", grouped(position.0));
     }
     text
 }

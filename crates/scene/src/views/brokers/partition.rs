@@ -160,12 +160,14 @@ fn duplicates(focus: Focus, partition: u16) -> Vec<Offset> {
     /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
     /// flight, so the duplicate of a small batch follows soon.
     const SEARCHED: u64 = 32;
-    let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
+    let end = focus
+        .leader_of(partition)
+        .map_or(Offset::ZERO, |leader| leader.log().end());
     let mut seen = BTreeSet::new();
     let is_repeat = |offset: &Offset| {
         focus
             .record_at(partition, *offset)
             .is_some_and(|record| !seen.insert((record.subject, record.sequence)))
     };
-    (end.saturating_sub(SEARCHED)..end).filter(is_repeat).collect()
+    end.saturating_sub(SEARCHED).until(end).filter(is_repeat).collect()
 }

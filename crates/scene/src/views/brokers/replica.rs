@@ -49,7 +49,7 @@ impl<'v> Replica<'v> {
             .replicas
             .iter()
             .filter(|view| view.partition == row.partition.index);
-        let longest = views.clone().map(|view| view.log_end).max().unwrap_or(0);
+        let longest = views.clone().map(|view| view.log_end).max().unwrap_or(Offset::ZERO);
         // An old leader can have a longer log than the leader, but no follower will ever fetch those records.
         let leader = views.clone().find(|view| Some(view.broker) == row.partition.leader);
         let target_end = leader.map_or(longest, |leader| leader.log_end);
@@ -60,7 +60,7 @@ impl<'v> Replica<'v> {
                 broker,
                 role: Role::of(view, row.partition, broker, cluster),
                 log: sheet.focus.world().replica_at(view.broker, row.id)?.log(),
-                behind: target_end.saturating_sub(view.log_end),
+                behind: target_end.since(view.log_end).offsets(),
             })
         };
         let mut replicas: Vec<Self> = views.filter_map(replica).collect();
@@ -82,7 +82,11 @@ impl<'v> Replica<'v> {
         let views = || replicas.iter().map(|replica| replica.view);
         // A record that the picture labels by name keeps its place, also if no replica has it any more.
         let named_ends = named_offsets(sheet, row).into_iter().map(|offset| offset + 1);
-        let end = views().map(|view| view.log_end).chain(named_ends).max().unwrap_or(0);
+        let end = views()
+            .map(|view| view.log_end)
+            .chain(named_ends)
+            .max()
+            .unwrap_or(Offset::ZERO);
         // A dead replica falls behind without end, which is no reason to zoom out.
         let running = replicas
             .iter()
@@ -93,7 +97,7 @@ impl<'v> Replica<'v> {
         // The strip reaches back to the last record of the shortest log, or to the consumer's cursor if that is lower.
         let last_of_shortest = shortest_end.map(|end| end.saturating_sub(1));
         let content = StripContent {
-            offsets: views().map(|view| view.log_start).min().unwrap_or(0)..end,
+            offsets: views().map(|view| view.log_start).min().unwrap_or(Offset::ZERO)..end,
             cursor: last_of_shortest.into_iter().chain(cursor).min(),
             per_s: stored_per_s(row.partition),
         };
@@ -106,7 +110,7 @@ impl<'v> Replica<'v> {
             .map(|load| load.of_replicas(index, cursor.is_some()));
         let cells = Pitch::of_cells(rect.w, sheet.cell_width(rect, end, shows_keys));
         let pitch = sheet.zoom(index, cells, std::slice::from_ref(&content), forecast);
-        Strip::new(rect, pitch, content.offsets)
+        content.strip(rect, pitch)
     }
 
     pub(super) fn id(&self) -> String {
@@ -213,7 +217,7 @@ impl<'v> Replica<'v> {
         let is_falling = progress < 1.0;
         // `first` has the first few of the removed records.
         let slots = (0..truncation.first.len())
-            .map(|index| strip.slot(strip.border(truncation.to) + strip.pitch.cell * index as f64));
+            .map(|index| strip.slot(strip.border(truncation.to.0) + strip.pitch.cell * index as f64));
         let tiles = slots
             .filter(|slot| is_falling && slot.right() <= strip.rect.right())
             .map(|slot| {
@@ -236,7 +240,7 @@ impl<'v> Replica<'v> {
             return None;
         }
 
-        let x = strip.border(self.view.high_watermark);
+        let x = strip.border(self.view.high_watermark.0);
         let bounds = Rect {
             x: x - TARGET_WIDTH / 2.0,
             w: TARGET_WIDTH,

@@ -133,7 +133,7 @@ pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
     let unread = owned.filter(|owned| owned.has_position).filter_map(|owned| {
         let leader = sheet.focus.authoritative_image().leader(owned.partition)?;
         let replica = sheet.focus.broker_of(leader)?.replica(owned.partition)?;
-        Some(replica.high_watermark().saturating_sub(owned.processed))
+        Some(replica.high_watermark().since(owned.processed).offsets())
     });
     unread.sum()
 }

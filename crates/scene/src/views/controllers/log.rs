@@ -4,7 +4,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::symbols::crown_outline;
 use partitura_draw::{Colour, Ink, Placement, Point, Rect, Route, Shape, Transit, around, text_at};
-use partitura_engine::base::{Micros, Offset};
+use partitura_engine::base::{MetadataOffset, Micros};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ pub(super) struct ReplicaLog<'r> {
     pub(super) rect: Rect,
     pub(super) entries: &'r [MetadataEntry],
     /// Entries from this offset on are not known to be committed, and are hollow.
-    pub(super) committed: Offset,
+    pub(super) committed: MetadataOffset,
     /// The bounds of the replica that this one fetches from; `None` for the active controller, or if none is active.
     pub(super) source: Option<Rect>,
     pub(super) runs: bool,
@@ -85,7 +85,7 @@ impl<'r> MetadataLog<'r> {
                 distance: from.distance(slot.centre()),
                 is_departing: true,
             };
-            let is_committed = (offset as Offset) < replica.committed;
+            let is_committed = (offset as MetadataOffset) < replica.committed;
             let shapes = tile(sheet, entry, slot, is_committed, opacity);
             self.tiles
                 .push(Shape::group((replica.part, offset), Placement::Route(transit), shapes));

@@ -277,13 +277,13 @@ fn replica_lane(
     // The records up to `on_disk` are on the disk, those up to `end` only in the memory, and those up to `lost_end`
     // were lost in a power cut.
     let [start, on_disk, end, lost_end] = replica.map_or([0; 4], |replica| {
-        log_boundaries(focus, broker, replica, in_memory.is_some())
+        log_boundaries(focus, broker, replica, in_memory.is_some()).map(|offset| offset.0)
     });
 
     let per_block = scale.records_per_block;
     let first_block = start / per_block;
     // The number after the last block of a log that ends at `offset`. An empty log has no blocks.
-    let blocks_end = |offset: Offset| {
+    let blocks_end = |offset: u64| {
         if offset > start {
             offset.div_ceil(per_block)
         } else {

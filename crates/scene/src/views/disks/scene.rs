@@ -280,7 +280,10 @@ fn scale(
         let replica = replica_of(&focus, broker.id, partition)?;
         // `end` includes the records that a power cut has lost, while they are still drawn.
         let [start, flushed, _log_end, end] = log_boundaries(focus, broker, replica, layout.memory.is_some());
-        Some(records_per_block(end - start, disk_blocks).max(records_per_block(end - flushed, memory_blocks)))
+        Some(
+            records_per_block((end - start).offsets(), disk_blocks)
+                .max(records_per_block((end - flushed).offsets(), memory_blocks)),
+        )
     });
     let (disk, memory) = layout.lane(0, lanes);
     MachineScale {

@@ -104,10 +104,16 @@ pub(super) fn partition(row: &Row) -> String {
     // The first cursor is the next offset that the shown group will process.
     match row.committed.zip(row.cursors[0]) {
         Some((committed, cursor)) if committed < cursor => {
-            text += &format!(", {} processed but not committed", grouped(cursor - committed));
+            text += &format!(
+                ", {} processed but not committed",
+                grouped((cursor - committed).offsets())
+            );
         }
         Some((committed, cursor)) if committed > cursor => {
-            text += &format!(", {} committed but not processed", grouped(committed - cursor));
+            text += &format!(
+                ", {} committed but not processed",
+                grouped((committed - cursor).offsets())
+            );
         }
         _ => {}
     }

@@ -58,8 +58,8 @@ pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
             group.id.clone(),
             topic.to_owned(),
             partition.partition.to_string(),
-            number(partition.committed),
-            number(partition.end),
+            number(partition.committed.map(|offset| offset.0)),
+            number(partition.end.map(|offset| offset.0)),
             // Without a committed offset or a log end, the lag is unknown.
             number(partition.committed.and(partition.end).map(|_| partition.lag)),
         ];
@@ -188,12 +188,13 @@ impl DescribeTable {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_engine::base::Offset;
 
     fn group() -> GroupView {
         let part = |partition, committed: Option<u64>, lag| GroupPartitionView {
             partition,
-            committed,
-            end: Some(41),
+            committed: committed.map(Offset),
+            end: Some(Offset(41)),
             lag,
             lag_us: 2_850_000,
             owner: None,

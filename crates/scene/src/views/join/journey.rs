@@ -223,7 +223,11 @@ fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
     for index in 0..topic.partition_count().min(MAX_PARTITIONS) {
         let Some(leader) = topic.leader_of(index) else { continue };
         let end = leader.log().end();
-        for record in (end.saturating_sub(TAIL)..end).filter_map(|offset| topic.record_at(index, offset)) {
+        for record in end
+            .saturating_sub(TAIL)
+            .until(end)
+            .filter_map(|offset| topic.record_at(index, offset))
+        {
             let id = (record.subject, record.sequence);
             let sightings = seen.or_default((role == TopicRole::Table, id));
             sightings.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));

@@ -65,7 +65,10 @@ pub(super) fn lay_out<'w>(
 
 /// Returns the records at the end of `log` whose journeys are known, the oldest first.
 fn newest(log: &Log) -> impl Iterator<Item = StoredRecord> {
-    (log.end().saturating_sub(TAIL)..log.end()).filter_map(|offset| StoredRecord::at(log, offset))
+    log.end()
+        .saturating_sub(TAIL)
+        .until(log.end())
+        .filter_map(|offset| StoredRecord::at(log, offset))
 }
 
 impl Scene<'_> {
@@ -77,7 +80,7 @@ impl Scene<'_> {
             .find(|lane| (lane.role, lane.index) == (role, index))?;
         let has_arrived = self.journeys.arrival(journey, Stop::Lane(role, index)).is_some();
         Some(match newest(lane.log).find(|record| record.id == journey.id) {
-            Some(record) if has_arrived => lane.strip.cell(record.offset),
+            Some(record) if has_arrived => lane.strip.cell(record.offset.0),
             _ => lane.strip.slot(lane.strip.end()),
         })
     }
@@ -97,6 +100,6 @@ pub(super) fn draw(sheet: &mut Sheet, lanes: &[Lane]) {
         });
         sheet
             .front
-            .push(cursor(lane.strip.border(lane.cursor), lane.strip.rect, Ink::Text));
+            .push(cursor(lane.strip.border(lane.cursor.0), lane.strip.rect, Ink::Text));
     }
 }

@@ -195,7 +195,7 @@ impl<'a> Cleanup<'a> {
         if self.due > 0
             && let Some(until_check) = until_check
         {
-            let offset = grouped(log.segment_end(self.due - 1));
+            let offset = grouped(log.segment_end(self.due - 1).0);
             return format!("In {until_check}, retention deletes everything before offset {offset}.");
         }
 

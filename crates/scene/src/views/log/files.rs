@@ -28,11 +28,11 @@ pub fn rows(log: &Log) -> Vec<[String; 4]> {
         let offsets = indexes
             .offsets
             .iter()
-            .map(|(offset, position)| format!("{} → {}", grouped(*offset), grouped((*position).into())));
+            .map(|(offset, position)| format!("{} → {}", grouped(offset.0), grouped((*position).into())));
         let times = indexes
             .times
             .iter()
-            .map(|(time, offset)| format!("{} → {}", clock_ms((*time).max(0).cast_unsigned()), grouped(*offset)));
+            .map(|(time, offset)| format!("{} → {}", clock_ms((*time).max(0).cast_unsigned()), grouped(offset.0)));
         [
             format!("{:020}.log", segment.base),
             bytes_down(segment.bytes.into()),

@@ -104,7 +104,7 @@ impl GroupReadProgress {
         };
 
         let committed = partition.committed.map_or("no commit".to_owned(), |offset| {
-            format!("committed offset {}", grouped(offset))
+            format!("committed offset {}", grouped(offset.0))
         });
         Some(Self {
             group: group.id.clone(),

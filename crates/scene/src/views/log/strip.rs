@@ -109,7 +109,7 @@ impl LogStrip {
         let columns = |offsets: Range<Offset>, index: usize, max_columns| {
             let from = searched_from(&offsets);
             let entries = &mut stored[index].entries.iter().filter(|entry| entry.end_offset() > from);
-            last_columns(entries, offsets, 0, max_columns, describe)
+            last_columns(entries, offsets, Offset::ZERO, max_columns, describe)
         };
         match stored.len() {
             0 => Self::default(),
@@ -138,7 +138,7 @@ impl LogStrip {
         // The deleted offsets, and those that are only in the remote store, each get a frame without segments.
         let first_local = offsets(0).start;
         let start = start.min(first_local);
-        let gone = [0..start, start..first_local]
+        let gone = [Offset::ZERO..start, start..first_local]
             .into_iter()
             .filter(|gone| !gone.is_empty());
         // The offsets and the segments of each frame, oldest first.
@@ -315,6 +315,11 @@ fn add_gap(columns: &mut Vec<StripColumn>, offsets: Range<Offset>) {
     if offsets.end - offsets.start > SINGLE_GAPS {
         columns.push(column(offsets, ColumnContent::Gap));
     } else {
-        columns.extend(offsets.map(|offset| column(offset..offset + 1, ColumnContent::Gap)));
+        columns.extend(
+            offsets
+                .start
+                .until(offsets.end)
+                .map(|offset| column(offset..offset + 1, ColumnContent::Gap)),
+        );
     }
 }

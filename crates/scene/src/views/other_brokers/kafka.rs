@@ -75,13 +75,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
     for (index, (lane, content)) in lanes.iter().zip(contents).enumerate() {
         let reader = consumers.iter().position(|consumer| lane.is_read_by(consumer));
         let card = reader.map(|reader| row.card(reader, consumers.len()));
-        lane.draw(
-            sheet,
-            row,
-            index,
-            &Strip::new(row.lane(index).strip, pitch, content.offsets),
-            card,
-        );
+        lane.draw(sheet, row, index, &content.strip(row.lane(index).strip, pitch), card);
     }
     for (index, consumer) in consumers.iter().enumerate() {
         let is_blocked = lanes.iter().any(|lane| lane.is_blocked && lane.is_read_by(consumer));
@@ -145,7 +139,7 @@ impl Lane<'_> {
         // ribbon is placed as if it had no width, and the line as that of the only reader (0 of 1).
         let ribbon = ribbon_from(row.source, bounds.ribbon_y(0.0), slot);
         let line_end = card.map(|card| Point::new(card.x, card.centre().y));
-        let line = ReaderLine::new(strip.rect, strip.border(self.position), bounds.line_y(0, 1), line_end);
+        let line = ReaderLine::new(strip.rect, strip.border(self.position.0), bounds.line_y(0, 1), line_end);
         let name = sheet.text(
             strip.rect.x - 5.0,
             strip.rect.centre().y,
@@ -160,11 +154,11 @@ impl Lane<'_> {
         sheet.records_on_ribbon(Party::Producers, self.id, &ribbon, slot);
         sheet.records_on_line(sheet.focus.group, self.id, &line);
 
-        let kept = counted(self.log.end() - self.log.start(), "job");
-        let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(waiting));
+        let kept = counted((self.log.end() - self.log.start()).offsets(), "job");
+        let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(waiting.offsets()));
         let target = Target::Partition(index);
         sheet.target(target, strip.rect);
-        sheet.hotspot(id, strip.rect, description, Click::on(target)).value = Some(waiting);
+        sheet.hotspot(id, strip.rect, description, Click::on(target)).value = Some(waiting.offsets());
     }
 }
 

@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet, StripContent, band, ribbon_from};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{more_records, open_lane};
 use partitura_draw::{Ink, Placement, Point, RecordLook, Rect, Shape, Strip};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, Offset};
 use partitura_format::{counted, grouped, seconds_down};
 
 /// How long a broker that has died stays red.
@@ -27,8 +27,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     row.reserve(held_width);
     let lane = row.lane(broker.main_lane());
     let content = StripContent {
-        offsets: topic.stored(),
-        cursor: Some(topic.first_unacked()),
+        offsets: Offset(topic.stored().start)..Offset(topic.stored().end),
+        cursor: Some(Offset(topic.first_unacked())),
         per_s: sheet.focus.rate().into(),
     };
     let forecast = None;

@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet, StripContent, ribbon_from};
 use partitura_draw::symbols::open_lane;
 use partitura_draw::{Ink, Point, RecordLook, Strip};
 use partitura_engine::apps::systems::RabbitMqQueueType;
-use partitura_engine::base::System;
+use partitura_engine::base::{Offset, System};
 use partitura_format::{counted, grouped};
 
 /// The number of jobs for which there is space in front of a consumer of RabbitMQ. One of SQS holds a single job.
@@ -28,8 +28,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut ProductRow, broker: &ComparedBro
     // `waiting` includes the jobs that consumers have received and not acknowledged.
     let queued = broker.model.waiting() - broker.model.in_flight();
     let content = StripContent {
-        offsets: 0..queued,
-        cursor: Some(0),
+        offsets: Offset::ZERO..Offset(queued),
+        cursor: Some(Offset::ZERO),
         per_s: 0.0,
     };
     // The queue is drawn like a log whose reader is at offset 0. `pitch` is the distance between two jobs.

@@ -94,7 +94,7 @@ fn draw_strip(
 
     if model.has_consumer() {
         let top_of_card = Point::new(layout.consumer.centre().x, layout.consumer.y);
-        let line = ReaderLine::downwards(rect, strip.border(next), top_of_card);
+        let line = ReaderLine::downwards(rect, strip.border(next.0), top_of_card);
         let is_live = true;
         sheet.layer(format!("{id}-line"), vec![line.thin(is_live), line.cursor(Ink::Text)]);
     }
@@ -102,7 +102,7 @@ fn draw_strip(
 }
 
 fn is_duplicate(log: &Log, record: &StoredRecord) -> bool {
-    let before = record.offset.saturating_sub(SEARCHED)..record.offset;
+    let before = record.offset.saturating_sub(SEARCHED).until(record.offset);
     let mut earlier = before.rev().filter_map(|offset| StoredRecord::at(log, offset));
     earlier.any(|other| other.id == record.id)
 }

@@ -165,7 +165,7 @@ impl<'r> ReaderState<'r> {
         for (index, replica) in topic.indexed_leaders_or_longest() {
             let log = replica.log();
             let from = sheet.group_position(index, log);
-            backlog += log.end() - from;
+            backlog += (log.end() - from).offsets();
             heads.extend(StoredRecord::at(log, from).map(|record| (record.sent_us, schema_id(topic, log, from))));
         }
         let oldest_id = heads.into_iter().min().and_then(|(_, id)| id);

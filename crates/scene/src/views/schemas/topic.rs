@@ -76,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         // Each lane has one ribbon of negligible width above its strip, and one line (index 0 of 1) below it.
         let ribbon = ribbon_from(source, row.ribbon_y(0.0), slot);
         let consumer_port = Point::new(bounds.right() - 0.4 * INDENT, bounds.y);
-        let line = ReaderLine::upwards(row.strip, strip.border(next), row.line_y(0, 1), consumer_port);
+        let line = ReaderLine::upwards(row.strip, strip.border(next.0), row.line_y(0, 1), consumer_port);
         let is_sending = model.writer.halt.is_none() && !model.is_down(System::Service);
         let mut shapes = sheet.thin_ribbon(&ribbon, slot, is_sending).to_vec();
         shapes.push(line.thin(halt.is_none() && model.reader.consumer.is_some()));
@@ -84,8 +84,11 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         sheet.layer(format!("{id}-lines"), shapes);
         sheet.records_on_ribbon(Party::System(System::Service), partition, &ribbon, slot);
         sheet.records_on_line(model.topic.group, partition, &line);
-        let description = format!("P{index} has {} to read.", counted(log.end() - next, "record"));
-        sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some(log.end() - next);
+        let description = format!(
+            "P{index} has {} to read.",
+            counted((log.end() - next).offsets(), "record")
+        );
+        sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some((log.end() - next).offsets());
     }
 
     let name = &model.topic.topic().name;

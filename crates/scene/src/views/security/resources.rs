@@ -150,7 +150,7 @@ fn draw_topic(
                 sheet.records_on_ribbon(Party::Producers, partition, line, slot);
             }
         } else {
-            let x = strip.border(next_unread);
+            let x = strip.border(next_unread.0);
             line.extend(Course::through(
                 &[start, Point::new(x, y), Point::new(x, rect.bottom())],
                 LINE_GAP,

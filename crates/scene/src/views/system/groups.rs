@@ -46,7 +46,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         let lags = owned.filter_map(|(id, position, _)| {
             // The end is that of the leader or, if there is none, of the replica with the longest log.
             let end = group.world().leader_or_longest_replica(*id)?.high_watermark();
-            Some(end.saturating_sub((*position)?))
+            Some(end.since((*position)?).offsets())
         });
         lags.sum()
     };
@@ -172,7 +172,7 @@ fn committed_lag(group: Focus) -> u64 {
         let end = group.world().leader_or_longest_replica(id)?.high_watermark();
         // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or from the log start.
         let start = group.lag_start(group.group().name(), id, committed);
-        Some(end.saturating_sub(start))
+        Some(end.since(start).offsets())
     });
     lags.sum()
 }

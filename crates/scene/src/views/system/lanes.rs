@@ -54,7 +54,9 @@ impl<'w> CardLane<'w> {
 
     fn content(&self) -> StripContent {
         StripContent {
-            offsets: self.log.map_or(0..0, |log| log.start()..log.end()),
+            offsets: self
+                .log
+                .map_or(Offset::ZERO..Offset::ZERO, |log| log.start()..log.end()),
             cursor: self.cursors.iter().copied().min(),
             per_s: self.per_s,
         }
@@ -83,17 +85,15 @@ impl<'w> Card<'_, 'w> {
             let height = row.h.min(MAX_STRIP_HEIGHT).min(0.2 * row.w);
             let bounds = Rect::new(left, row.centre().y - height / 2.0, row.right() - left, height);
             // A cell needs no space for an offset or a key, and is a little narrower than it is high.
-            let end_offset = 0;
+            let end_offset = Offset::ZERO;
             let shows_keys = false;
             let cell_width = self.sheet.cell_width(bounds, end_offset, shows_keys);
             let cells = Pitch::of_cells(bounds.w, cell_width.min(0.8 * height).max(6.0));
             // The strips of a card zoom out together. `part` identifies the card, and there is no forecast of its load.
             let part = (&self.node.name, self.node.region as u8);
-            let strip = Strip::new(
-                bounds,
-                self.sheet.zoom(part, cells, &contents, None),
-                lane.content().offsets,
-            );
+            let strip = lane
+                .content()
+                .strip(bounds, self.sheet.zoom(part, cells, &contents, None));
             self.ports.rows.push(CardRow {
                 of: lane.of,
                 rect: row,
@@ -173,7 +173,7 @@ pub(super) fn draw_strips(sheet: &mut Sheet, id: &str, lanes: Vec<PlacedLane>) {
             look: &|record| RecordLook::read_if(is_read(record)),
             ..LogPicture::new(&id, log, &strip)
         });
-        let cursor = |offset: &Offset| symbols::cursor(strip.border(*offset), strip.rect, Ink::Text);
+        let cursor = |offset: &Offset| symbols::cursor(strip.border(offset.0), strip.rect, Ink::Text);
         cursors.extend(lane.cursors.iter().map(cursor));
         if strip.rect.h >= MIN_HEIGHT_FOR_TEXT
             && let Some(cursor) = slowest

@@ -79,14 +79,14 @@ impl Reader<'_, '_> {
         }
         // While the group restores its state by replaying the topic, the cursor shows that progress.
         if let Some(share) = self.restored {
-            return (share * replica.high_watermark() as f64) as Offset;
+            return Offset((share * replica.high_watermark().0 as f64) as u64);
         }
 
         // The offset after the highest one that the group has consumed.
         let reached = card
             .traffic
             .flow(Party::Group(focus.group), id)
-            .map_or(0, RecordFlow::reached);
+            .map_or(Offset::ZERO, RecordFlow::reached);
         let position = self
             .positions
             .iter()
@@ -251,7 +251,7 @@ fn lane<'w>(
     if readers.is_empty()
         && let Some(share) = restored
     {
-        cursors.push((share * end as f64) as Offset);
+        cursors.push(Offset((share * end.0 as f64) as u64));
     }
 
     // The backlog is that of the slowest cursor. It counts as 0 if only transaction markers are left, which take
@@ -265,7 +265,7 @@ fn lane<'w>(
         .copied()
         .min()
         .filter(has_record)
-        .map_or(0, |from| end - from);
+        .map_or(0, |from| (end - from).offsets());
     let symptom = slowest.and_then(|reader| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
     CardLane {
         cursors,

@@ -265,7 +265,7 @@ fn tile_bounds(ports: &Ports, visit: Visit) -> Rect {
         return ports.tile_bounds;
     };
     let centre = match (row.of, &row.strip, visit.offset) {
-        (RowKind::Partition(_), Some(strip), Some(offset)) => strip.cell(offset).centre(),
+        (RowKind::Partition(_), Some(strip), Some(offset)) => strip.cell(offset.0).centre(),
         _ => row.tile_bounds.centre(),
     };
     around(centre, row.tile_bounds.w.max(12.0), row.tile_bounds.h.max(14.0))

@@ -46,7 +46,7 @@ impl OffsetSyncWriter {
         // break, the sync for this record is delayed.
         let last = self.partitions.get(&partition).filter(is_continued);
         let synced = last.map(|last| last.synced);
-        let recent_sync = synced.filter(|synced| remote < synced + 1 + lag_max);
+        let recent_sync = synced.filter(|synced| remote < *synced + 1 + lag_max);
         let state = PartitionState {
             latest: (source, remote),
             is_delayed: recent_sync.is_some(),
@@ -124,7 +124,7 @@ impl OffsetSyncStore {
             // If none does, the slot repeats the newer one.
             let older = self.syncs.get(index + 1);
             let fits = |&&(candidate, _): &&OffsetSync| {
-                ((reach / 4).max(1)..=reach).contains(&newer_source.saturating_sub(candidate))
+                ((reach / 4).max(1)..=reach).contains(&newer_source.since(candidate).offsets())
                     && older.is_none_or(|&(older_source, _)| candidate - older_source >= (reach / 2).max(1))
             };
             let moved = displaced.iter().find(fits).copied().unwrap_or(newer);
@@ -140,7 +140,7 @@ impl OffsetSyncStore {
     #[must_use]
     pub fn translate(&self, committed: Offset) -> Option<Offset> {
         let (source, remote) = self.syncs.iter().find(|(source, _)| *source <= committed)?;
-        Some(if *source == committed { *remote } else { remote + 1 })
+        Some(if *source == committed { *remote } else { *remote + 1 })
     }
 
     /// Returns the source offsets of the distinct offset syncs in the store, in ascending order.
@@ -161,15 +161,25 @@ mod tests {
         let mut writer = OffsetSyncWriter::default();
         let mut store = OffsetSyncStore::default();
         for n in 0..250 {
-            writer.on_replicated(0, (1_000 + n, n), 100);
+            writer.on_replicated(0, (Offset(1_000 + n), Offset(n)), 100);
             if let Some((_, (source, remote))) = writer.send_next(n) {
                 store.add(source, remote);
             }
         }
-        let translated = [999, 1_000, 1_001, 1_100, 1_102, 1_250].map(|offset| store.translate(offset));
-        assert_eq!(translated, [None, Some(0), Some(1), Some(1), Some(102), Some(203)]);
+        let translated = [999, 1_000, 1_001, 1_100, 1_102, 1_250].map(|offset| store.translate(Offset(offset)));
+        assert_eq!(
+            translated,
+            [
+                None,
+                Some(Offset(0)),
+                Some(Offset(1)),
+                Some(Offset(1)),
+                Some(Offset(102)),
+                Some(Offset(203))
+            ]
+        );
         writer.flush(0);
-        assert_eq!(writer.send_next(250), Some((0, (1_249, 249))));
+        assert_eq!(writer.send_next(250), Some((0, (Offset(1_249), Offset(249)))));
     }
 
     #[test]
@@ -177,21 +187,28 @@ mod tests {
         let mut writer = OffsetSyncWriter::default();
         let mut sent = 0;
         for (partition, n) in (0..2).flat_map(|partition| (0..15).map(move |n| (partition, n))) {
-            writer.on_replicated(partition, (n, n), 0);
+            writer.on_replicated(partition, (Offset(n), Offset(n)), 0);
             sent += u8::from(writer.send_next(1).is_some());
         }
         assert_eq!(sent, 10);
         let later = [(); 3].map(|()| writer.send_next(2));
-        assert_eq!(later, [Some((0, (14, 14))), Some((1, (14, 14))), None]);
+        assert_eq!(
+            later,
+            [
+                Some((0, (Offset(14), Offset(14)))),
+                Some((1, (Offset(14), Offset(14)))),
+                None
+            ]
+        );
     }
 
     #[test]
     fn a_group_can_repeat_more_than_its_lag() {
         let mut store = OffsetSyncStore::default();
-        (0..100).for_each(|n| store.add(n * 101, n * 101));
+        (0..100).for_each(|n| store.add(Offset(n * 101), Offset(n * 101)));
         let committed = 6_400;
         let lag = 3_600;
-        assert!(committed - store.translate(committed).unwrap() > lag);
+        assert!(Offset(committed) - store.translate(Offset(committed)).unwrap() > lag);
     }
 
     #[test]
@@ -199,7 +216,10 @@ mod tests {
         let mut store = OffsetSyncStore::default();
         [(0, 0), (101, 101), (50, 150)]
             .into_iter()
-            .for_each(|(source, remote)| store.add(source, remote));
-        assert_eq!([10, 120].map(|offset| store.translate(offset)), [None, Some(151)]);
+            .for_each(|(source, remote)| store.add(Offset(source), Offset(remote)));
+        assert_eq!(
+            [10, 120].map(|offset| store.translate(Offset(offset))),
+            [None, Some(Offset(151))]
+        );
     }
 }

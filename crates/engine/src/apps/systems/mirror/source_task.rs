@@ -11,6 +11,7 @@ use crate::local_call::{Destination, Partitioning};
 use crate::node::{Ctx, Input};
 use crate::trace::{Fact, FatalError};
 use crate::wire::Message;
+use smart_default::SmartDefault;
 
 /// MirrorMaker's source task. Its partitions, stored positions and offset syncs survive a restart, because the real
 /// MirrorMaker keeps them in topics.
@@ -30,11 +31,13 @@ pub(super) struct SourceTask {
     flushes: Period,
 }
 
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct MirroredPartition {
     /// The source offset after the last record that was written to the remote topic.
+    #[default(Offset::ZERO)]
     to: Offset,
     /// The source offset at the last flush. A new task begins there.
+    #[default(Offset::ZERO)]
     stored: Offset,
     store: OffsetSyncStore,
 }

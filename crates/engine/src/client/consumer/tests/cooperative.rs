@@ -2,6 +2,7 @@
 
 use super::little_world::{LittleWorld, MILLI, SECOND, partition};
 use crate::assignor::Strategy;
+use crate::base::Offset;
 use crate::client::consumer::ConsumerConfig;
 use crate::trace::Fact;
 
@@ -61,7 +62,10 @@ fn kept_partitions_are_processed_and_committed_during_a_rebalance() {
         (0..100).collect::<Vec<_>>(),
         "kept: none twice, none left out"
     );
-    assert_eq!((world.committed(0), world.committed(1)), (Some(100), Some(100)));
+    assert_eq!(
+        (world.committed(0), world.committed(1)),
+        (Some(Offset(100)), Some(Offset(100)))
+    );
 }
 
 #[test]
@@ -77,7 +81,7 @@ fn a_commit_that_a_rebalance_delays_is_sent_afterwards() {
     assert_eq!(world.processed(0), [0]);
     assert_eq!(
         world.committed(0),
-        Some(1),
+        Some(Offset(1)),
         "though the group was rebalancing when it was done"
     );
 }

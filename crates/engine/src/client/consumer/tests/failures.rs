@@ -1,7 +1,7 @@
 //! Brokers that crash, stop responding, or lose their role or their records.
 
 use super::little_world::{LittleWorld, MILLI, SECOND, partition};
-use crate::base::{BrokerId, ErrorCode, NodeId};
+use crate::base::{BrokerId, ErrorCode, NodeId, Offset};
 use crate::client::consumer::ConsumerState;
 use crate::trace::Fact;
 use crate::wire::Api;
@@ -55,7 +55,10 @@ fn members_switch_to_a_new_coordinator_without_a_rebalance() {
     world.pass(5 * SECOND);
     assert_eq!(world.group(), "Stable 1 2");
     assert!(!revoked(&world, 1) && !revoked(&world, 2));
-    assert_eq!((world.committed(0), world.committed(1)), (Some(3), Some(3)));
+    assert_eq!(
+        (world.committed(0), world.committed(1)),
+        (Some(Offset(3)), Some(Offset(3)))
+    );
     world.pass(120 * SECOND);
     assert_eq!(world.group(), "Stable 1 2", "heartbeats go there, too");
 }
@@ -81,7 +84,7 @@ fn requests_to_crashed_brokers_back_off() {
     world.coordinate_at(1);
     world.write(0, 1);
     world.pass(3 * SECOND);
-    assert_eq!(world.committed(0), Some(1), "and yet it is back soon");
+    assert_eq!(world.committed(0), Some(Offset(1)), "and yet it is back soon");
 }
 
 #[test]
@@ -98,7 +101,7 @@ fn a_commit_in_flight_when_the_coordinator_crashes_is_sent_to_the_next_one() {
     world.coordinate_at(2);
     assert!(world.consumers[&1].consumer().is_busy());
     world.pass(2 * SECOND);
-    assert_eq!(world.committed(0), Some(3));
+    assert_eq!(world.committed(0), Some(Offset(3)));
     assert_eq!(world.processed(0), [0, 1, 2], "none twice");
     assert_eq!(world.group(), "Stable 1 1");
 }
@@ -110,7 +113,7 @@ fn members_find_the_next_coordinator_when_the_old_one_resigns() {
     world.coordinate_at(2);
     world.write(1, 2);
     world.pass(4 * SECOND);
-    assert_eq!(world.committed(1), Some(2));
+    assert_eq!(world.committed(1), Some(Offset(2)));
     let refused = |fact| matches!(fact, Fact::CoordinatorRefused { error, .. } if error == ErrorCode::NotCoordinator);
     assert!(world.facts(1).any(refused) && world.facts(2).any(refused));
     assert_eq!(world.group(), "Stable 1 2");
@@ -188,7 +191,7 @@ fn members_leave_an_unresponsive_coordinator_without_a_rebalance() {
     world.coordinate_at(2);
     world.write(1, 1);
     world.pass(40 * SECOND);
-    assert_eq!(world.committed(1), Some(1));
+    assert_eq!(world.committed(1), Some(Offset(1)));
     assert_eq!(
         world.group(),
         "Stable 1 2",
@@ -257,13 +260,13 @@ fn a_truncated_log_is_read_again_from_the_point_of_divergence() {
     world.write(0, 3);
     world.pass(SECOND);
     assert_eq!(world.processed(0), [0, 1, 2, 3, 4]);
-    world.truncate(0, 2); // the next leader has less: an unclean election, or acks=1
+    world.truncate(0, Offset(2)); // the next leader has less: an unclean election, or acks=1
     world.elect(0, 2);
     world.write(0, 5);
     world.pass(SECOND);
     let detected = Fact::LogTruncationDetected {
         partition: partition(0),
-        to: 2,
+        to: Offset(2),
     };
     assert_eq!(world.facts(1).filter(|fact| *fact == detected).count(), 1);
     assert_eq!(
@@ -271,7 +274,7 @@ fn a_truncated_log_is_read_again_from_the_point_of_divergence() {
         [0, 1, 2, 3, 4, 2, 3, 4, 5, 6],
         "the offsets come again, with other records"
     );
-    assert_eq!(world.committed(0), Some(7));
+    assert_eq!(world.committed(0), Some(Offset(7)));
 }
 
 #[test]
@@ -313,7 +316,7 @@ fn a_commit_that_was_not_stored_is_retried() {
     world.coordinate_at(1);
     world.hold_stores = false;
     world.pass(2 * SECOND);
-    assert_eq!(world.committed(0), Some(1));
+    assert_eq!(world.committed(0), Some(Offset(1)));
     assert!(sent(&world, 1, Api::OffsetCommit) >= 2);
     assert_eq!(world.processed(0), [0]);
 }

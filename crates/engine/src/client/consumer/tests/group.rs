@@ -1,7 +1,7 @@
 //! Members of a group and their assignments, from joining to leaving.
 
 use super::little_world::{LittleWorld, MILLI, SECOND, partition};
-use crate::base::{ErrorCode, NodeId};
+use crate::base::{ErrorCode, NodeId, Offset};
 use crate::client::consumer::ConsumerState;
 use crate::trace::Fact;
 use crate::wire::Api;
@@ -78,7 +78,7 @@ fn a_rebalance_waits_until_the_records_in_hand_are_processed_and_committed() {
     world.pass(6 * SECOND);
     assert_eq!(world.group(), "Stable 2 2");
     assert_eq!((world.owned(1), world.owned(2)), (vec![0], vec![1]));
-    assert_eq!(world.committed(0), Some(10));
+    assert_eq!(world.committed(0), Some(Offset(10)));
     assert_eq!(world.processed(0), (0..10).collect::<Vec<_>>(), "none twice");
 }
 
@@ -94,7 +94,7 @@ fn a_member_that_stops_finishes_its_poll_and_leaves_its_partitions_to_the_others
     assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Stable);
     world.pass(100 * MILLI);
     assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Closed);
-    assert_eq!(world.committed(2), Some(10));
+    assert_eq!(world.committed(2), Some(Offset(10)));
     assert_eq!(world.group(), "PreparingRebalance 1 1");
     world.pass(5 * SECOND);
     assert_eq!(world.owned(1), [0, 1, 2, 3]);

@@ -1,7 +1,7 @@
 //! The brokers of the little world.
 
 use super::little_world::{Due, LATENCY, LittleWorld};
-use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, PartitionId};
+use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{EpochEnd, Log};
 use crate::node::{Ctx, Outbox, ReplyTo, Timer};
 use crate::server::coordinator::tests::harness::{coordinator, image_with};
@@ -132,13 +132,13 @@ impl LittleWorld {
         };
         FetchedPartition {
             fetch_offset: from,
-            last_stable: 0,
+            last_stable: Offset::ZERO,
             aborted: Vec::new(),
             partition: id,
             error,
             high_watermark: log.end(),
             log_start: log.start(),
-            log_end: 0,
+            log_end: Offset::ZERO,
             diverging,
             served_by: crate::wire::ServedBy::Leader,
             entries,
@@ -189,7 +189,7 @@ impl LittleWorld {
                 }
                 CoordinatorEffect::Store(token, _, batch) => {
                     self.offsets_log.extend_from_slice(batch.coordinator_records());
-                    self.coordinator.appended(token, self.offsets_log.len() as u64);
+                    self.coordinator.appended(token, Offset(self.offsets_log.len() as u64));
                     if !self.hold_stores {
                         self.coordinate(CoordinatorEvent::Stored(token, Ok(())));
                     }
@@ -208,7 +208,7 @@ fn end_of(log: &Log, epoch: LeaderEpoch) -> EpochEnd {
     last.map_or(
         EpochEnd {
             epoch: 0,
-            end_offset: 0,
+            end_offset: Offset::ZERO,
         },
         |entry| EpochEnd {
             epoch: entry.leader_epoch,

@@ -171,7 +171,7 @@ impl LittleWorld {
     pub(super) fn truncate(&mut self, index: u16, to: Offset) {
         let old = self.logs.insert(partition(index), Log::default()).expect("it exists");
         let log = self.logs.get_mut(&partition(index)).expect("it exists");
-        for entry in old.entries_from(0).filter(|entry| entry.end_offset() <= to) {
+        for entry in old.entries_from(Offset::ZERO).filter(|entry| entry.end_offset() <= to) {
             log.append_as_follower(vec![entry.clone()]);
         }
     }

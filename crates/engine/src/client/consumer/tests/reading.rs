@@ -1,6 +1,7 @@
 //! Fetching, processing and committing, with failures of each.
 
 use super::little_world::{LittleWorld, MILLI, SECOND};
+use crate::base::Offset;
 use crate::client::consumer::{ConsumerState, TruncationDetection};
 use crate::trace::Fact;
 use crate::wire::Api;
@@ -16,13 +17,16 @@ fn every_record_is_processed_once_and_then_committed() {
     world.pass(SECOND);
     assert_eq!(
         (world.processed(0), world.processed(1)),
-        (vec![0, 1, 2], vec![0, 1, 2, 3])
+        ([0, 1, 2].map(Offset).to_vec(), [0, 1, 2, 3].map(Offset).to_vec())
     );
-    assert_eq!((world.committed(0), world.committed(1)), (Some(3), Some(4)));
+    assert_eq!(
+        (world.committed(0), world.committed(1)),
+        (Some(Offset(3)), Some(Offset(4)))
+    );
     let second = world.consumers[&1].consumer().owned().nth(1).expect("it owns two");
     assert_eq!(
         (second.position, second.processed, second.committed, second.buffered),
-        (4, 4, Some(4), 0)
+        (Offset(4), Offset(4), Some(Offset(4)), 0)
     );
     assert_eq!(second.high_watermark, 4);
 }
@@ -68,9 +72,12 @@ fn the_next_records_are_fetched_while_the_application_works() {
     world.pass(10 * MILLI);
     let owned = world.consumers[&1].consumer().owned().next().expect("it owns one");
     assert!(world.consumers[&1].consumer().is_busy());
-    assert_eq!((owned.position, owned.processed, owned.buffered), (5, 0, 10));
+    assert_eq!(
+        (owned.position, owned.processed, owned.buffered),
+        (Offset(5), Offset(0), 10)
+    );
     world.pass(SECOND);
-    assert_eq!(world.committed(0), Some(10));
+    assert_eq!(world.committed(0), Some(Offset(10)));
 }
 
 #[test]
@@ -118,7 +125,7 @@ fn a_restarted_group_resumes_in_the_middle_of_a_batch() {
     world.pass(8 * SECOND);
     world.close(1);
     world.pass(SECOND);
-    assert_eq!(world.committed(0), Some(4));
+    assert_eq!(world.committed(0), Some(Offset(4)));
     world.start(&[2], |_| {});
     world.pass(4 * SECOND);
     assert_eq!(world.processed(0), (0..10).collect::<Vec<_>>());
@@ -144,8 +151,8 @@ fn a_lost_response_delays_a_consumer_at_most_by_the_request_timeout() {
         assert_eq!(world.lose_next, None, "{} was sent", api.name());
         world.write(1, 1);
         world.pass(15 * SECOND);
-        assert_eq!(world.committed(0), Some(1), "after the loss of {}", api.name());
-        assert_eq!(world.committed(1), Some(1), "after the loss of {}", api.name());
+        assert_eq!(world.committed(0), Some(Offset(1)), "after the loss of {}", api.name());
+        assert_eq!(world.committed(1), Some(Offset(1)), "after the loss of {}", api.name());
         assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Stable);
     }
 }

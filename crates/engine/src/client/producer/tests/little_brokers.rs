@@ -7,7 +7,7 @@ use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ProducerApp;
 use crate::apps::workload::Subjects;
 pub(super) use crate::base::SECOND;
-use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, PartitionId, Random, TopicId};
+use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::{Batch, Log};
 use crate::node::{Ctx, Input, Outbox, Timer};
@@ -352,7 +352,7 @@ impl LittleBrokers {
             partitions.push(ProducedPartition {
                 partition: *partition,
                 error: appended.err().unwrap_or(ErrorCode::None),
-                base_offset: appended.unwrap_or(0),
+                base_offset: Offset(appended.unwrap_or(0)),
             });
         }
         ProduceResponse {
@@ -374,9 +374,9 @@ impl LittleBrokers {
         if let Some(sequence) = batch.sequence()
             && let Some(duplicate) = log.producers().check(sequence, batch.len(), false)?
         {
-            return Ok(duplicate.base_offset);
+            return Ok(duplicate.base_offset.0);
         }
-        Ok(log.append(batch, epoch))
+        Ok(log.append(batch, epoch).0)
     }
 
     fn push(&mut self, at: Micros, due: Due) {
@@ -418,7 +418,7 @@ impl LittleBrokers {
 
     /// Ordinals of the records in the partition's log, in log order.
     pub(super) fn stored(&self, index: u16) -> Vec<u32> {
-        let entries = self.logs[&partition(index)].entries_from(0);
+        let entries = self.logs[&partition(index)].entries_from(Offset::ZERO);
         let ordinals = entries.flat_map(|entry| entry.batch.ordinal..entry.batch.ordinal + entry.batch.len());
         ordinals.collect()
     }

@@ -1,7 +1,7 @@
 //! Producer id, epoch and sequence numbers, tested end to end.
 
 use super::little_brokers::{LittleBrokers, MILLI, SECOND, Treatment, partition};
-use crate::base::ErrorCode;
+use crate::base::{ErrorCode, Offset};
 use crate::client::producer::ProducerConfig;
 use crate::log::BatchSequence;
 use crate::trace::Fact;
@@ -18,7 +18,7 @@ fn ready(settings: impl Fn(&mut ProducerConfig)) -> LittleBrokers {
 }
 
 fn numbers(brokers: &LittleBrokers) -> Vec<(u16, u32)> {
-    let entries = brokers.logs[&partition(0)].entries_from(0);
+    let entries = brokers.logs[&partition(0)].entries_from(Offset::ZERO);
     let numbers = entries.filter_map(|entry| entry.batch.sequence());
     numbers.map(|BatchSequence { epoch, base, .. }| (epoch, base)).collect()
 }
@@ -90,7 +90,7 @@ fn data_loss_in_the_log_causes_a_new_epoch_but_no_error() {
     brokers.send("goal");
     brokers.pass(10 * MILLI);
     // As after an unclean election.
-    brokers.logs.get_mut(&partition(0)).unwrap().truncate_to(1);
+    brokers.logs.get_mut(&partition(0)).unwrap().truncate_to(Offset(1));
     brokers.send("goal");
     brokers.pass(5 * SECOND);
     assert_eq!(brokers.stored(0), [0, 2]);

@@ -1,7 +1,7 @@
 //! Retries: their effect on order and duplicates, and their end.
 
 use super::little_brokers::{LATENCY, LittleBrokers, MILLI, SECOND, Treatment, partition};
-use crate::base::ErrorCode;
+use crate::base::{ErrorCode, Offset};
 use crate::client::producer::ProducerConfig;
 use crate::trace::Fact;
 use crate::wire::{Acks, Api};
@@ -99,7 +99,7 @@ fn a_timeout_at_the_broker_is_retried_and_not_stored_twice() {
         matches!(
             fact,
             Fact::BatchAcknowledged {
-                base_offset: 0,
+                base_offset: Offset::ZERO,
                 records: 1,
                 ordinal: 0,
                 ..

@@ -1,7 +1,7 @@
 //! Follows the metadata log as an observer of the quorum, and learns the active controller from it.
 
 use super::{BACKOFF_US, InFlight};
-use crate::base::{ErrorCode, Micros, NodeId, Offset, QuorumEpoch};
+use crate::base::{ErrorCode, MetadataOffset, Micros, NodeId, QuorumEpoch};
 use crate::node::Ctx;
 use crate::server::broker::{Broker, Replica};
 use crate::trace::Fact;
@@ -25,7 +25,7 @@ pub(super) struct Observer {
     retry_us: Micros,
     failures: u32,
     /// End offset and last epoch of the applied records.
-    applied: (Offset, QuorumEpoch),
+    applied: (MetadataOffset, QuorumEpoch),
     /// Whether `broker.resign.delay.ms` has already been served for the next metadata records.
     has_waited: bool,
 }
@@ -196,7 +196,7 @@ impl Broker {
 
     /// Applies new metadata records. All of them are committed.
     /// They are ignored unless they begin at the end of the broker's image.
-    fn apply_committed(&mut self, from: Offset, entries: &[MetadataEntry], ctx: &mut Ctx) {
+    fn apply_committed(&mut self, from: MetadataOffset, entries: &[MetadataEntry], ctx: &mut Ctx) {
         if from == self.image.offset
             && let Some(last) = entries.last()
         {

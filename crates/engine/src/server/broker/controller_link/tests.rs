@@ -1,6 +1,6 @@
 //! Tests of a broker with scripted controllers.
 
-use crate::base::{BrokerEpoch, BrokerId, ErrorCode, Micros, NodeId, Offset, QuorumEpoch, Random, SECOND};
+use crate::base::{BrokerEpoch, BrokerId, ErrorCode, MetadataOffset, Micros, NodeId, QuorumEpoch, Random, SECOND};
 use crate::node::{Bench, Ctx, Input, NodeCommand, Timer};
 use crate::server::broker::{Broker, BrokerConfig};
 use crate::wire::{
@@ -95,7 +95,7 @@ impl Harness {
             error,
             epoch,
             leader,
-            high_watermark: from + records.len() as Offset,
+            high_watermark: from + records.len() as MetadataOffset,
             diverging: None,
             from,
             records,

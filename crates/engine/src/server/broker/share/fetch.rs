@@ -1,7 +1,7 @@
 //! ShareFetch and ShareAcknowledge (`SharePartitionManager`, `DelayedShareFetch`).
 
 use super::{ParkedShareFetch, ShareSession};
-use crate::base::{ErrorCode, GroupId, Micros, NodeId, PartitionId};
+use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::log::LogEntry;
 use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
 use crate::server::broker::Broker;
@@ -156,7 +156,7 @@ impl Broker {
                 let refused = batches.iter().map(|batch| Transition {
                     step: ShareStep::AcknowledgeRefused,
                     first: batch.first,
-                    records: u32::try_from(batch.last.saturating_sub(batch.first) + 1).unwrap_or(u32::MAX),
+                    records: batch.last.since(batch.first).to_u32().saturating_add(1),
                     delivery_count: 0,
                     member,
                     given_up: Vec::new(),
@@ -293,10 +293,13 @@ impl Broker {
             return Ok(None);
         }
 
-        let start = self.replicas.get(partition).map_or(0, |replica| replica.log.start());
+        let start = self
+            .replicas
+            .get(partition)
+            .map_or(Offset::ZERO, |replica| replica.log.start());
         let shared = self.shared(group, partition, ctx)?;
         // The records before the log start offset are deleted, and can never be delivered.
-        shared.archive_missing(0..start);
+        shared.archive_missing(Offset::ZERO..start);
         let from = shared.next_fetch_offset();
 
         let replica = self
@@ -343,7 +346,7 @@ impl Broker {
             let transition = Transition {
                 step: ShareStep::Acquired,
                 first: range.first,
-                records: u32::try_from(range.last - range.first + 1).unwrap_or(u32::MAX),
+                records: range.span().to_u32(),
                 delivery_count: range.delivery_count,
                 member,
                 given_up: Vec::new(),
@@ -494,7 +497,7 @@ fn empty_response(partition: PartitionId, error: ErrorCode) -> SharePartitionRes
 }
 
 fn record_count(acquired: &[AcquiredRecords]) -> u32 {
-    let records: u64 = acquired.iter().map(|range| range.last - range.first + 1).sum();
+    let records: u64 = acquired.iter().map(|range| range.span().offsets()).sum();
     u32::try_from(records).unwrap_or(u32::MAX)
 }
 

@@ -2,7 +2,7 @@
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, batch, state};
-use crate::base::BrokerId;
+use crate::base::{BrokerId, Offset};
 use crate::server::broker::BrokerConfig;
 use crate::trace::Fact;
 use crate::wire::{Acks, ProduceRequest, RequestBody};
@@ -78,7 +78,7 @@ fn a_new_log_start_offset_reaches_the_followers_of_an_idle_partition() {
     let mut lab = idle_lab();
     produce(&mut lab);
     lab.run(4 * SECOND);
-    lab.with(1, |broker, ctx| broker.delete_records(PARTITION, 10, ctx));
+    lab.with(1, |broker, ctx| broker.delete_records(PARTITION, Offset(10), ctx));
     lab.run(7 * SECOND);
     assert_eq!(lab.brokers[&2].replicas[&PARTITION].log().start(), 10);
     assert_eq!(idle_followers(&lab), [2, 3]);

@@ -47,11 +47,11 @@ fn the_high_watermark_is_what_the_slowest_in_sync_replica_has() {
     let brokers = registered();
     let now = around(1, 0, &brokers);
     replica.append(batch(5));
-    fetch(&mut replica, 2, 5, &now);
+    fetch(&mut replica, 2, Offset(5), &now);
     assert_eq!(replica.high_watermark(), 0, "3 has told nothing yet");
-    fetch(&mut replica, 3, 2, &now);
+    fetch(&mut replica, 3, Offset(2), &now);
     assert_eq!(replica.high_watermark(), 2);
-    fetch(&mut replica, 3, 1, &now);
+    fetch(&mut replica, 3, Offset(1), &now);
     assert_eq!(replica.high_watermark(), 2, "never back on a leader");
 }
 
@@ -62,12 +62,12 @@ fn below_the_minimum_the_high_watermark_stands_still_and_then_jumps() {
     let now = around(1, 0, &brokers);
     replica.append(batch(5));
     assert_eq!(replica.advance(&now), None, "one in sync, two needed, whatever acks is");
-    let proposal = fetch(&mut replica, 2, 5, &now).expect("2 has reached the high watermark");
+    let proposal = fetch(&mut replica, 2, Offset(5), &now).expect("2 has reached the high watermark");
     assert_eq!(replica.high_watermark(), 0); // what is proposed does not count for the minimum
     let committed = replica.on_altered(&proposal, &answer(ErrorCode::None, 1, &[1, 2]));
     assert_eq!(
         (committed, replica.advance(&now)),
-        (ProposalOutcome::Committed, Some(5))
+        (ProposalOutcome::Committed, Some(Offset(5)))
     );
 }
 
@@ -77,7 +77,7 @@ fn a_follower_is_dropped_when_it_has_not_caught_up_for_thirty_seconds() {
     let brokers = registered();
     replica.append(batch(5));
     let at = |second| around(1, second * SECOND, &brokers);
-    fetch(&mut replica, 3, 5, &at(0));
+    fetch(&mut replica, 3, Offset(5), &at(0));
     // At each fetch, broker 2 has what existed at its previous fetch, but never the whole log.
     for second in 1..=40 {
         let had = replica.log().end() - 5;
@@ -102,13 +102,13 @@ fn a_joining_replica_counts_at_once() {
     let brokers = registered();
     let now = around(1, 40 * SECOND, &brokers);
     replica.append(batch(5));
-    fetch(&mut replica, 2, 5, &now);
+    fetch(&mut replica, 2, Offset(5), &now);
     assert_eq!(replica.high_watermark(), 5); // 3 is not in the ISR, and does not hold it back
-    assert_eq!(fetch(&mut replica, 3, 3, &now), None); // it must reach the high watermark first
-    let proposal = fetch(&mut replica, 3, 5, &now).unwrap();
+    assert_eq!(fetch(&mut replica, 3, Offset(3), &now), None); // it must reach the high watermark first
+    let proposal = fetch(&mut replica, 3, Offset(5), &now).unwrap();
     assert_eq!((proposal.from, proposal.to()), (set(&[1, 2]), set(&[1, 2, 3])));
     replica.append(batch(1));
-    fetch(&mut replica, 2, 6, &now);
+    fetch(&mut replica, 2, Offset(6), &now);
     assert_eq!(replica.high_watermark(), 5, "3 is waited for before it is committed");
 }
 
@@ -117,7 +117,7 @@ fn a_fenced_or_restarted_broker_does_not_join_the_isr() {
     let mut replica = leader(&[1, 2]);
     let mut brokers = registered();
     brokers.get_mut(&BrokerId(3)).unwrap().fenced = true;
-    assert_eq!(fetch(&mut replica, 3, 0, &around(1, 0, &brokers)), None);
+    assert_eq!(fetch(&mut replica, 3, Offset::ZERO, &around(1, 0, &brokers)), None);
     let state = brokers.get_mut(&BrokerId(3)).unwrap();
     (state.fenced, state.epoch) = (false, 7);
     let by = FetchingReplica {
@@ -127,7 +127,10 @@ fn a_fenced_or_restarted_broker_does_not_join_the_isr() {
     let now = around(1, 0, &brokers);
     assert_eq!(replica.expand_isr(BrokerId(3), &now), None); // the fetch that it knows is of an earlier incarnation
     let mut other = leader(&[1, 2]);
-    assert_eq!(other.note_fetch(by, 0, 0, &now), Err(ErrorCode::NotLeaderOrFollower));
+    assert_eq!(
+        other.note_fetch(by, Offset::ZERO, 0, &now),
+        Err(ErrorCode::NotLeaderOrFollower)
+    );
 }
 
 #[test]
@@ -136,7 +139,7 @@ fn a_refusal_keeps_or_drops_the_proposal() {
         let mut replica = leader(&[1, 2]);
         let brokers = registered();
         let now = around(1, 0, &brokers);
-        let proposal = fetch(&mut replica, 3, 0, &now).unwrap();
+        let proposal = fetch(&mut replica, 3, Offset::ZERO, &now).unwrap();
         let meaning = replica.on_altered(&proposal, &answer(error, 0, &[1, 2]));
         (meaning, replica.maximal_isr().unwrap())
     };
@@ -163,7 +166,7 @@ fn an_answer_after_another_change_is_ignored() {
     let mut replica = leader(&[1, 2]);
     let brokers = registered();
     let now = around(1, 0, &brokers);
-    let proposal = fetch(&mut replica, 3, 0, &now).unwrap();
+    let proposal = fetch(&mut replica, 3, Offset::ZERO, &now).unwrap();
     replica.apply(&state(Some(1), 0, 5, &[1]), &now);
     let late = replica.on_altered(&proposal, &answer(ErrorCode::None, 1, &[1, 2, 3]));
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, batch, state};
-use crate::base::{ErrorCode, NodeId};
+use crate::base::{ErrorCode, NodeId, Offset};
 use crate::node::Input;
 use crate::server::broker::{Broker, BrokerConfig};
 use crate::trace::Fact;
@@ -18,7 +18,7 @@ fn produce(acks: Acks, records: u32) -> RequestBody {
 }
 
 fn log_end(broker: &Broker) -> u64 {
-    broker.replicas[&PARTITION].log().end()
+    broker.replicas[&PARTITION].log().end().0
 }
 
 #[test]
@@ -43,11 +43,18 @@ fn an_old_leader_truncates_its_unreplicated_records() {
         told[0].fact,
         Fact::Diverged {
             epoch: 0,
-            end_offset: 5,
+            end_offset: Offset(5),
             ..
         }
     ));
-    assert!(matches!(told[1].fact, Fact::Truncated { to: 5, records: 3, .. }));
+    assert!(matches!(
+        told[1].fact,
+        Fact::Truncated {
+            to: Offset(5),
+            records: 3,
+            ..
+        }
+    ));
     assert_eq!(told[1].cause, told[0].id, "it can be asked why");
 }
 
@@ -95,11 +102,11 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
             is_incremental: false,
             partitions: [FetchPartition {
                 partition: PARTITION,
-                fetch_offset: 0,
+                fetch_offset: Offset::ZERO,
                 current_leader_epoch: Some(0),
                 last_fetched_epoch: None,
                 max_bytes: 1000,
-                log_start: 0,
+                log_start: Offset::ZERO,
                 is_idle: false,
             }]
             .into(),
@@ -141,11 +148,15 @@ fn a_new_leader_starts_with_the_high_watermark_that_it_knows() {
     lab.run(3_500);
     lab.silent = vec![1];
     let known = lab.brokers[&2].replicas[&PARTITION].high_watermark();
-    assert_eq!((known, log_end(&lab.brokers[&2])), (0, 5), "it is one fetch behind");
+    assert_eq!(
+        (known, log_end(&lab.brokers[&2])),
+        (Offset(0), 5),
+        "it is one fetch behind"
+    );
     lab.elect(2, 1, &[2, 3]);
     let replica = &lab.brokers[&2].replicas[&PARTITION];
     assert_eq!(replica.high_watermark(), 0);
-    assert_eq!(replica.log().epochs().starts(), [(0, 0), (1, 5)]);
+    assert_eq!(replica.log().epochs().starts(), [(0, Offset(0)), (1, Offset(5))]);
     lab.run(SECOND);
     assert_eq!(lab.brokers[&2].replicas[&PARTITION].high_watermark(), 5); // the other has it, too
 }
@@ -169,7 +180,7 @@ fn a_restarted_broker_keeps_its_log_and_opens_after_it_has_caught_up() {
     lab.run(6 * SECOND);
     lab.brokers.get_mut(&1).unwrap().killed(false);
     let replica = &lab.brokers[&1].replicas[&PARTITION];
-    assert_eq!((replica.log().end(), replica.high_watermark()), (5, 5)); // as of the last checkpoint
+    assert_eq!((replica.log().end(), replica.high_watermark()), (Offset(5), Offset(5))); // as of the last checkpoint
     assert!(!replica.is_leader());
     let before = lab.received.len();
     lab.ask(1, produce(Acks::Leader, 1));

@@ -2,7 +2,7 @@
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, state};
-use crate::base::PartitionId;
+use crate::base::{Offset, PartitionId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
 use crate::server::broker::BrokerConfig;
 use crate::server::broker::purgatory::Completion;
@@ -58,7 +58,7 @@ fn lab_with_a_marker_due() -> Lab {
 fn a_deposed_coordinator_sends_no_markers() {
     let mut lab = lab_with_a_marker_due();
     lab.with(1, |broker, ctx| {
-        broker.park_produce(vec![(PARTITION, 100)], SECOND, Completion::Stored(100), ctx);
+        broker.park_produce(vec![(PARTITION, Offset(100))], SECOND, Completion::Stored(100), ctx);
         let image = Arc::make_mut(&mut broker.image);
         image.partitions.insert(WRITTEN, state(Some(3), 0, 0, &[3]));
     });

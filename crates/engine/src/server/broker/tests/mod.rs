@@ -10,7 +10,7 @@ mod share_fetch;
 mod truncation;
 
 use super::{Replica, ReplicaContext};
-use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, SECOND, ShortMap, TopicId};
+use crate::base::{BrokerId, LeaderEpoch, Micros, Offset, PartitionId, SECOND, ShortMap, TopicId};
 use crate::log::Batch;
 use crate::wire::{BrokerState, FetchPartition, PartitionState};
 use std::rc::Rc;
@@ -68,7 +68,7 @@ fn wanted(replica: &Replica) -> FetchPartition {
         current_leader_epoch: Some(replica.leader_epoch()),
         last_fetched_epoch: replica.log().latest_epoch(),
         max_bytes: u32::MAX,
-        log_start: 0,
+        log_start: Offset::ZERO,
         is_idle: false,
     }
 }

@@ -2,7 +2,7 @@
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, batch, state};
-use crate::base::{BrokerSet, ErrorCode};
+use crate::base::{BrokerSet, ErrorCode, Offset};
 use crate::server::broker::BrokerConfig;
 use crate::trace::Fact;
 use crate::wire::{Acks, ProduceRequest, RequestBody, ResponseBody};
@@ -49,7 +49,7 @@ fn below_the_minimum_acks_all_is_refused_and_nothing_is_written() {
     lab.run(2 * SECOND);
     let replica = &lab.brokers[&1].replicas[&PARTITION];
     assert_eq!(errors(&lab)[1], ErrorCode::None, "acks=1 is taken");
-    assert_eq!((replica.log().end(), replica.high_watermark()), (10, 0)); // and stays invisible
+    assert_eq!((replica.log().end(), replica.high_watermark()), (Offset(10), Offset(0))); // and stays invisible
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, batch};
-use crate::base::ErrorCode;
+use crate::base::{ErrorCode, Offset};
 use crate::server::broker::BrokerConfig;
 use crate::wire::{AcquireMode, RequestBody, ResponseBody, ShareFetchRequest, ShareMember, SharePartitionRequest};
 
@@ -37,7 +37,7 @@ fn the_first_batch_may_exceed_the_limit_also_after_a_partition_with_an_error() {
     lab.with(1, |broker, _| {
         let replica = broker.replicas.get_mut(PARTITION).unwrap();
         replica.log.append(batch(3), 0);
-        replica.high_watermark = 3;
+        replica.high_watermark = Offset(3);
     });
 
     lab.ask(1, fetch());

@@ -1,7 +1,7 @@
 //! Logs that diverge, and their truncation.
 
 use super::{around, batch, registered, state, wanted};
-use crate::base::{BrokerId, LeaderEpoch};
+use crate::base::{BrokerId, LeaderEpoch, Offset};
 use crate::server::broker::{Readable, Replica};
 
 /// Replica `me` of a partition that broker `leader` leads.
@@ -17,7 +17,7 @@ fn lead(replica: &mut Replica, me: u8, leader: u8, epoch: LeaderEpoch) {
 }
 
 /// Fetches and truncates until the follower's log equals the leader's. Returns the truncation offsets.
-fn catch_up(follower: &mut Replica, me: u8, leader: &Replica) -> Vec<u64> {
+fn catch_up(follower: &mut Replica, me: u8, leader: &Replica) -> Vec<Offset> {
     let mut cuts = Vec::new();
     for _ in 0..10 {
         match leader.readable(&wanted(follower), Some(BrokerId(me)), None).unwrap() {
@@ -38,7 +38,7 @@ fn catch_up(follower: &mut Replica, me: u8, leader: &Replica) -> Vec<u64> {
 }
 
 fn epochs(replica: &Replica) -> Vec<LeaderEpoch> {
-    let entries = replica.log().entries_from(0);
+    let entries = replica.log().entries_from(Offset::ZERO);
     entries
         .flat_map(|entry| vec![entry.leader_epoch; entry.batch.records().len()])
         .collect()
@@ -51,11 +51,11 @@ fn a_record_above_a_stale_high_watermark_survives() {
     let mut two = replica(2);
     one.append(batch(1));
     catch_up(&mut two, 2, &one);
-    assert_eq!((two.log().end(), two.high_watermark()), (1, 0));
+    assert_eq!((two.log().end(), two.high_watermark()), (Offset(1), Offset(0)));
     lead(&mut one, 1, 2, 1);
     lead(&mut two, 2, 2, 1);
     assert!(catch_up(&mut one, 1, &two).is_empty(), "nothing to cut");
-    assert_eq!((one.log().end(), two.log().end()), (1, 1));
+    assert_eq!((one.log().end(), two.log().end()), (Offset(1), Offset(1)));
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn truncated_records_are_kept_for_inspection() {
     assert_eq!(catch_up(&mut one, 1, &two), [2]);
     assert_eq!(epochs(&one), [0, 0, 1]);
     let cut = one.truncation().expect("it is shown");
-    assert_eq!((cut.to, cut.records, cut.first.len()), (2, 10, 1));
+    assert_eq!((cut.to, cut.records, cut.first.len()), (Offset(2), 10, 1));
 }
 
 #[test]
@@ -99,19 +99,27 @@ fn a_followers_high_watermark_may_go_back() {
     let mut two = replica(2);
     one.append(batch(5));
     catch_up(&mut two, 2, &one);
-    two.follow_high_watermark(5);
-    assert_eq!(two.follow_high_watermark(3), Some(3), "a new leader may know less");
-    assert_eq!(two.follow_high_watermark(9), Some(5), "not beyond its own end");
+    two.follow_high_watermark(Offset(5));
+    assert_eq!(
+        two.follow_high_watermark(Offset(3)),
+        Some(Offset(3)),
+        "a new leader may know less"
+    );
+    assert_eq!(
+        two.follow_high_watermark(Offset(9)),
+        Some(Offset(5)),
+        "not beyond its own end"
+    );
 }
 
 #[test]
 fn a_replica_that_is_started_again_knows_the_high_watermark_of_its_last_checkpoint() {
     let mut one = replica(1);
     one.append(batch(5));
-    one.high_watermark = 3;
+    one.high_watermark = Offset(3);
     one.checkpoint();
-    one.high_watermark = 5;
+    one.high_watermark = Offset(5);
     let again = one.restarted();
-    assert_eq!((again.log().end(), again.high_watermark()), (5, 3));
+    assert_eq!((again.log().end(), again.high_watermark()), (Offset(5), Offset(3)));
     assert!(!again.is_leader(), "it waits for metadata");
 }

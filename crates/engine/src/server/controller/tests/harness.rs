@@ -1,7 +1,9 @@
 //! An active controller with scripted brokers.
 
 pub(super) use crate::base::SECOND;
-use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, Random, TopicId};
+use crate::base::{
+    BrokerEpoch, BrokerId, ErrorCode, EventId, MetadataOffset, Micros, NodeId, PartitionId, Random, TopicId,
+};
 use crate::node::{Bench, Ctx, Input, NewTopic, NodeCommand, Timer};
 use crate::server::controller::{Controller, ControllerConfig};
 use crate::trace::{Event, Fact, Sent};
@@ -155,7 +157,12 @@ impl Harness {
         self.heartbeat(broker, offset, false)
     }
 
-    pub(super) fn heartbeat(&mut self, broker: u8, offset: Offset, want_shut_down: bool) -> BrokerHeartbeatResponse {
+    pub(super) fn heartbeat(
+        &mut self,
+        broker: u8,
+        offset: MetadataOffset,
+        want_shut_down: bool,
+    ) -> BrokerHeartbeatResponse {
         let request = BrokerHeartbeatRequest {
             broker: BrokerId(broker),
             broker_epoch: self.epoch(broker),

@@ -1,6 +1,6 @@
 //! Tests of one of three controllers. The other two are scripted.
 
-use crate::base::{BrokerId, ErrorCode, Micros, NodeId, Offset, QuorumEpoch, Random};
+use crate::base::{BrokerId, ErrorCode, MetadataOffset, Micros, NodeId, QuorumEpoch, Random};
 use crate::node::{Bench, ControllerTimer, Input, NodeCommand, Timer};
 use crate::server::controller::{Controller, ControllerConfig};
 use crate::wire::{
@@ -84,7 +84,7 @@ impl Harness {
     }
 
     /// A fetch of the second voter, which has the log up to `from`.
-    fn fetch(&mut self, from: Offset, last_fetched_epoch: QuorumEpoch) -> Vec<(NodeId, Message)> {
+    fn fetch(&mut self, from: MetadataOffset, last_fetched_epoch: QuorumEpoch) -> Vec<(NodeId, Message)> {
         let body = RequestBody::FetchMetadataLog(FetchMetadataRequest {
             replica: CTRL2,
             epoch: 1,

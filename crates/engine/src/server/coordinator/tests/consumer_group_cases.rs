@@ -1,7 +1,7 @@
 //! Tests of consumer groups (KIP-848) that the vectors do not cover: coordinator changes, and who may commit.
 
 use super::harness::{GROUP, Harness, SECOND, TOPIC, commit_request, image_with};
-use crate::base::ErrorCode;
+use crate::base::{ErrorCode, Offset};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::wire::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, RequestBody, ResponseBody,
@@ -54,7 +54,7 @@ fn beat(harness: &mut Harness, member: &str, epoch: i32, owned: Option<&[u16]>) 
 fn commit(harness: &mut Harness, member: &str, epoch: u32, index: u16) -> ErrorCode {
     let sent = harness.send(
         1,
-        RequestBody::OffsetCommit(commit_request(member, Some(epoch), index, 5)),
+        RequestBody::OffsetCommit(commit_request(member, Some(epoch), index, Offset(5))),
     );
     harness.error(sent)
 }

@@ -2,7 +2,7 @@
 
 use super::harness::{GROUP, Harness, SECOND};
 use super::{harness_with_one_member, harness_with_two_members};
-use crate::base::{ErrorCode, MemberId};
+use crate::base::{ErrorCode, MemberId, Offset};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::wire::RequestBody;
 
@@ -14,7 +14,7 @@ fn delete(harness: &mut Harness) -> ErrorCode {
 /// A group with a committed offset of 10 and no members.
 fn harness_with_an_empty_group() -> (Harness, MemberId) {
     let (mut harness, first) = harness_with_one_member();
-    assert_eq!(harness.commit(1, &first, 1, 10), ErrorCode::None);
+    assert_eq!(harness.commit(1, &first, 1, Offset(10)), ErrorCode::None);
     harness.leave(1, &first);
     assert_eq!(harness.state(), "Empty 2 0");
     (harness, first)
@@ -23,11 +23,11 @@ fn harness_with_an_empty_group() -> (Harness, MemberId) {
 #[test]
 fn a_group_with_members_is_not_deleted() {
     let (mut harness, first, second) = harness_with_two_members();
-    assert_eq!(harness.commit(1, &first, 2, 10), ErrorCode::None);
+    assert_eq!(harness.commit(1, &first, 2, Offset(10)), ErrorCode::None);
     assert_eq!(delete(&mut harness), ErrorCode::NonEmptyGroup);
     harness.leave(1, &first);
     assert_eq!(delete(&mut harness), ErrorCode::NonEmptyGroup); // in the middle of a rebalance
-    assert_eq!(harness.committed(), Some(10));
+    assert_eq!(harness.committed(), Some(Offset(10)));
     harness.leave(2, &second);
     assert_eq!(delete(&mut harness), ErrorCode::None);
     assert_eq!(harness.state(), "none");
@@ -48,7 +48,7 @@ fn the_next_coordinator_does_not_load_offsets_of_a_deleted_group() {
     assert_eq!(delete(&mut harness), ErrorCode::None);
     harness.move_to_another(GroupCoordinatorConfig::default());
     assert_eq!(harness.state(), "none");
-    assert_eq!(harness.commit(1, &first, 1, 11), ErrorCode::IllegalGeneration);
+    assert_eq!(harness.commit(1, &first, 1, Offset(11)), ErrorCode::IllegalGeneration);
     let (_, joining) = harness.join_new(2);
     harness.pass(3 * SECOND);
     assert_eq!(harness.joined(joining).generation, 1, "another group of that name");
@@ -61,7 +61,7 @@ fn the_next_coordinator_does_not_load_offsets_of_a_deleted_group() {
 fn deletion_also_removes_uncommitted_offsets() {
     let (mut harness, first) = harness_with_one_member();
     harness.hold = true;
-    let committing = harness.send_commit(1, &first, 1, 12);
+    let committing = harness.send_commit(1, &first, 1, Offset(12));
     harness.leave(1, &first);
     let deleting = harness.send(9, RequestBody::DeleteGroups(GROUP.into()));
     harness.commit_held(Ok(()));
@@ -77,7 +77,7 @@ fn a_failed_deletion_restores_the_group() {
     harness.log_says = Err(ErrorCode::NotEnoughReplicas);
     assert_eq!(delete(&mut harness), ErrorCode::CoordinatorNotAvailable);
     assert_eq!(harness.state(), "Empty 2 0");
-    assert_eq!(harness.committed(), Some(10));
+    assert_eq!(harness.committed(), Some(Offset(10)));
     harness.log_says = Err(ErrorCode::RequestTimedOut);
     assert_eq!(delete(&mut harness), ErrorCode::CoordinatorNotAvailable);
     assert_eq!(harness.state(), "none", "it is in the log, and took too long only");

@@ -119,7 +119,7 @@ impl Harness {
                     assert_eq!(partition, offsets_partition());
                     if matches!(self.log_says, Ok(()) | Err(ErrorCode::RequestTimedOut)) {
                         self.log.extend_from_slice(batch.coordinator_records());
-                        self.coordinator.appended(token, self.log.len() as u64);
+                        self.coordinator.appended(token, Offset(self.log.len() as u64));
                     }
                     self.settle(token);
                 }

@@ -12,7 +12,7 @@ mod static_members;
 mod transactional_offsets;
 
 use super::GroupCoordinatorConfig;
-use crate::base::{ErrorCode, MemberId, NodeId};
+use crate::base::{ErrorCode, MemberId, NodeId, Offset};
 use crate::wire::RequestBody;
 use harness::{Harness, SECOND, join_request};
 
@@ -213,31 +213,34 @@ fn a_member_that_syncs_too_late_is_removed() {
 #[test]
 fn only_the_current_generation_commits() {
     let (mut harness, first, second) = harness_with_two_members();
-    assert_eq!(harness.commit(1, &first, 2, 10), ErrorCode::None);
-    assert_eq!(harness.commit(1, &first, 1, 99), ErrorCode::IllegalGeneration);
+    assert_eq!(harness.commit(1, &first, 2, Offset(10)), ErrorCode::None);
+    assert_eq!(harness.commit(1, &first, 1, Offset(99)), ErrorCode::IllegalGeneration);
     assert_eq!(
-        harness.commit(9, &"c9-made-up".into(), 2, 99),
+        harness.commit(9, &"c9-made-up".into(), 2, Offset(99)),
         ErrorCode::UnknownMemberId
     );
-    assert_eq!(harness.committed(), Some(10));
+    assert_eq!(harness.committed(), Some(Offset(10)));
 
     harness.join_new(3);
-    assert_eq!(harness.commit(1, &first, 2, 11), ErrorCode::None); // before it joins again it may commit
+    assert_eq!(harness.commit(1, &first, 2, Offset(11)), ErrorCode::None); // before it joins again it may commit
     harness.join(1, &first);
     harness.join(2, &second);
     assert_eq!(
-        harness.commit(1, &first, 3, 99),
+        harness.commit(1, &first, 3, Offset(99)),
         ErrorCode::RebalanceInProgress,
         "the coordinator does not know its partitions yet"
     );
-    assert_eq!(harness.committed(), Some(11));
+    assert_eq!(harness.committed(), Some(Offset(11)));
 }
 
 #[test]
 fn a_commit_counts_once_it_is_in_the_log() {
     let (mut harness, first) = harness_with_one_member();
     harness.log_says = Err(ErrorCode::RequestTimedOut);
-    assert_eq!(harness.commit(1, &first, 1, 10), ErrorCode::CoordinatorNotAvailable);
+    assert_eq!(
+        harness.commit(1, &first, 1, Offset(10)),
+        ErrorCode::CoordinatorNotAvailable
+    );
     assert_eq!(harness.committed(), None);
 }
 
@@ -270,10 +273,10 @@ fn session_timeouts_have_bounds_and_groups_a_size() {
 #[test]
 fn loaded_offsets_are_served_once_they_are_committed() {
     let (mut harness, first) = harness_with_one_member();
-    assert_eq!(harness.commit(1, &first, 1, 10), ErrorCode::None);
+    assert_eq!(harness.commit(1, &first, 1, Offset(10)), ErrorCode::None);
     harness.unload();
     harness.hold = true;
-    harness.load_uncommitted(Some(harness.log.len() as u64));
+    harness.load_uncommitted(Some(Offset(harness.log.len() as u64)));
     let reading = harness.fetch_offset(1);
     assert!(!harness.answers.contains_key(&reading), "it may still get lost");
     harness.commit_held(Ok(()));

@@ -2,7 +2,7 @@
 
 use super::harness::{GROUP, Harness, SECOND, offsets_partition};
 use super::{harness_with_one_member, harness_with_two_members};
-use crate::base::{ErrorCode, NodeId};
+use crate::base::{ErrorCode, NodeId, Offset};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::trace::Fact;
 use crate::wire::{RequestBody, ResponseBody};
@@ -10,7 +10,7 @@ use crate::wire::{RequestBody, ResponseBody};
 fn offset_of(answer: &ResponseBody) -> Result<Option<u64>, ErrorCode> {
     match answer {
         ResponseBody::OffsetFetch(fetched) if fetched.error == ErrorCode::None => {
-            Ok(fetched.offsets.first().map(|(_, committed)| committed.offset))
+            Ok(fetched.offsets.first().map(|(_, committed)| committed.offset.0))
         }
         other => Err(other.error()),
     }
@@ -19,13 +19,13 @@ fn offset_of(answer: &ResponseBody) -> Result<Option<u64>, ErrorCode> {
 #[test]
 fn the_next_coordinator_loads_the_group_without_a_rebalance() {
     let (mut harness, first, second) = harness_with_two_members();
-    harness.commit(1, &first, 2, 10);
+    harness.commit(1, &first, 2, Offset(10));
     harness.move_to_another(GroupCoordinatorConfig::default());
     assert_eq!(harness.state(), "Stable 2 2");
-    assert_eq!(harness.committed(), Some(10));
+    assert_eq!(harness.committed(), Some(Offset(10)));
     assert_eq!(harness.heartbeat(1, &first, 2), ErrorCode::None);
     assert_eq!(harness.heartbeat(2, &second, 2), ErrorCode::None);
-    assert_eq!(harness.commit(2, &second, 2, 11), ErrorCode::None);
+    assert_eq!(harness.commit(2, &second, 2, Offset(11)), ErrorCode::None);
     let group = harness.coordinator.group(GROUP).expect("it was loaded");
     let owned: Vec<u16> = group
         .members()
@@ -78,11 +78,11 @@ fn an_unfinished_rebalance_is_lost_with_the_coordinator() {
 #[test]
 fn an_empty_group_is_loaded_with_its_offsets() {
     let (mut harness, first) = harness_with_one_member();
-    harness.commit(1, &first, 1, 10);
+    harness.commit(1, &first, 1, Offset(10));
     harness.leave(1, &first);
     harness.move_to_another(GroupCoordinatorConfig::default());
     assert_eq!(harness.state(), "Empty 2 0");
-    assert_eq!(harness.committed(), Some(10));
+    assert_eq!(harness.committed(), Some(Offset(10)));
     let (_, joining) = harness.join_new(1);
     harness.pass(3 * SECOND);
     assert_eq!(harness.joined(joining).generation, 3);
@@ -103,7 +103,7 @@ fn a_pending_join_fails_when_the_coordinator_moves() {
     let (mut harness, first, second) = harness_with_two_members();
     let (_, joining) = harness.join_new(3);
     harness.hold = true;
-    let committing = harness.send_commit(1, &first, 2, 10);
+    let committing = harness.send_commit(1, &first, 2, Offset(10));
     let reading = harness.fetch_offset(2);
     harness.unload();
     for waiting in [joining, committing, reading] {
@@ -165,9 +165,9 @@ fn a_reelected_coordinator_keeps_its_groups() {
 #[test]
 fn an_offset_fetch_waits_for_uncommitted_offsets() {
     let (mut harness, first, _) = harness_with_two_members();
-    harness.commit(1, &first, 2, 10);
+    harness.commit(1, &first, 2, Offset(10));
     harness.hold = true;
-    let committing = harness.send_commit(1, &first, 2, 20);
+    let committing = harness.send_commit(1, &first, 2, Offset(20));
     let reading = harness.fetch_offset(2);
     assert!(harness.answers.is_empty());
     harness.commit_held(Ok(()));
@@ -179,7 +179,7 @@ fn an_offset_fetch_waits_for_uncommitted_offsets() {
 fn a_commit_that_took_too_long_counts_once_it_is_committed() {
     let (mut harness, first, second) = harness_with_two_members();
     harness.hold = true;
-    let late = harness.send_commit(1, &first, 2, 20);
+    let late = harness.send_commit(1, &first, 2, Offset(20));
     harness.commit_held(Err(ErrorCode::RequestTimedOut));
     assert_eq!(harness.error(late), ErrorCode::CoordinatorNotAvailable);
     assert_eq!(harness.committed(), None);
@@ -194,15 +194,15 @@ fn a_commit_that_took_too_long_counts_once_it_is_committed() {
     let reading = harness.fetch_offset(2);
     harness.commit_held(Ok(()));
     assert_eq!(offset_of(&harness.answer(reading)), Ok(Some(20)));
-    assert_eq!(harness.commit_now(2, &second, 30), ErrorCode::None);
-    assert_eq!(harness.committed(), Some(30), "an older one does not come back");
+    assert_eq!(harness.commit_now(2, &second, Offset(30)), ErrorCode::None);
+    assert_eq!(harness.committed(), Some(Offset(30)), "an older one does not come back");
 }
 
 #[test]
 fn the_next_coordinator_loads_uncommitted_offsets() {
     let (mut harness, first) = harness_with_one_member();
     harness.hold = true;
-    harness.send_commit(1, &first, 1, 20);
+    harness.send_commit(1, &first, 1, Offset(20));
     harness.move_to_another(GroupCoordinatorConfig::default());
     harness.hold = false;
     let reading = harness.fetch_offset(1);
@@ -219,7 +219,7 @@ fn log_errors_are_translated_into_group_errors() {
         (ErrorCode::NotLeaderOrFollower, ErrorCode::NotCoordinator),
     ] {
         harness.log_says = Err(log);
-        assert_eq!(harness.commit(1, &first, 1, 10), told);
+        assert_eq!(harness.commit(1, &first, 1, Offset(10)), told);
     }
 }
 

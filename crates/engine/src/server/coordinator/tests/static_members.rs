@@ -1,7 +1,7 @@
 //! Tests of static members: processes with a `group.instance.id`.
 
 use super::harness::{GROUP, Harness, SECOND, TOPIC, commit_request, join_request, protocol};
-use crate::base::{ErrorCode, MemberId, NodeId, Subscription};
+use crate::base::{ErrorCode, MemberId, NodeId, Offset, Subscription};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::trace::Fact;
 use crate::wire::{JoinGroupRequest, OffsetCommitRequest, RequestBody, ResponseBody, SyncGroupRequest};
@@ -136,7 +136,7 @@ fn requests_with_the_replaced_id_are_fenced() {
     assert_eq!(harness.error(syncing), ErrorCode::FencedInstanceId);
     let commit = OffsetCommitRequest {
         instance,
-        ..commit_request(&second, Some(2), 1, 99)
+        ..commit_request(&second, Some(2), 1, Offset(99))
     };
     let committing = harness.send(2, RequestBody::OffsetCommit(commit));
     assert_eq!(harness.error(committing), ErrorCode::FencedInstanceId);

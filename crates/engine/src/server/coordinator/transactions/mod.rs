@@ -11,7 +11,7 @@ pub(crate) use config::{TransactionConfig, transaction_settings};
 
 use super::records::{AfterWrite, batch_of, length};
 use super::runtime::{CoordinatorWriteEvent, OFFSETS_TOPIC, Shard, ShardContext, TRANSACTIONS_TOPIC, partition_of};
-use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
+use crate::base::{ErrorCode, EventId, Offset, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
 use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, FenceProducerWhy};
@@ -437,7 +437,7 @@ impl TransactionShard {
         // `end` is set once the batch is appended. `writer` tells the groups of a shard apart, and is not needed here.
         let write = CoordinatorWriteEvent {
             partition,
-            end: 0,
+            end: Offset::ZERO,
             response,
             writer: 0,
             then,

@@ -1,7 +1,7 @@
 //! Voters with a network between them. Their invariants are checked after every step.
 
 pub(super) use crate::base::SECOND;
-use crate::base::{Micros, NodeId, Offset, QuorumEpoch, Random};
+use crate::base::{MetadataOffset, Micros, NodeId, QuorumEpoch, Random};
 use crate::node::{Bench, ControllerTimer, Ctx, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
 use crate::wire::{Channel, Message, MetadataRecord, QuorumRole};
@@ -127,7 +127,7 @@ impl Net {
     }
 
     /// Lets the leader write a record. Returns its offset.
-    pub(super) fn write(&mut self) -> Option<Offset> {
+    pub(super) fn write(&mut self) -> Option<MetadataOffset> {
         let leader = self.leader()?;
         self.written += 1;
         let next = self.written;

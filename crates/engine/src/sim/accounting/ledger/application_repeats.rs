@@ -7,6 +7,7 @@ use crate::apps::application::Sink;
 use crate::base::{NodeId, Offset, grown};
 use crate::log::Log;
 use crate::sim::Focus;
+use smart_default::SmartDefault;
 
 /// Finds duplicates among the records that applications and systems, not the topic's own producers, have written to one
 /// topic.
@@ -14,9 +15,17 @@ use crate::sim::Focus;
 pub(super) struct ApplicationDuplicates {
     stored: Sink,
     twice: Sink,
-    /// For each partition: the offset up to which its log is read, and the number of records whose first duplicate is
-    /// in it.
-    partitions: Vec<(Offset, u64)>,
+    /// For each partition, by its index.
+    partitions: Vec<PartitionDuplicates>,
+}
+
+#[derive(Debug, Clone, SmartDefault)]
+struct PartitionDuplicates {
+    /// The offset up to which the partition's log is read.
+    #[default(Offset::ZERO)]
+    read_to: Offset,
+    /// The number of records whose first duplicate is in the partition.
+    duplicates: u64,
 }
 
 impl ApplicationDuplicates {
@@ -31,7 +40,7 @@ impl ApplicationDuplicates {
     /// a system has stored before.
     pub(super) fn read(&mut self, partition: u16, log: &Log) {
         // `grown` extends the list up to this partition.
-        let (read_to, duplicates) = grown(&mut self.partitions, partition.into());
+        let PartitionDuplicates { read_to, duplicates } = grown(&mut self.partitions, partition.into());
         let end = log.last_stable(log.end());
         for entry in log.scan_between(*read_to, end) {
             // The ledger audits the topic's own producers. A redriven dead letter has headers, and is stored again on
@@ -56,6 +65,6 @@ impl ApplicationDuplicates {
 
     /// The number of duplicated records in each partition.
     pub(super) fn by_partition(&self) -> impl Iterator<Item = u64> {
-        self.partitions.iter().map(|(_, twice)| *twice)
+        self.partitions.iter().map(|partition| partition.duplicates)
     }
 }

@@ -7,6 +7,7 @@ use crate::log::Log;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 use crate::wire::PartitionState;
+use smart_default::SmartDefault;
 
 /// The records found in the authoritative logs of one topic, by partition.
 #[derive(Debug, Clone, Default)]
@@ -16,13 +17,15 @@ pub(crate) struct Audit {
 }
 
 /// Records found in the log of one partition.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct PartitionAudit {
     authoritative_replica: Option<AuthoritativeReplica>,
+    #[default(Offset::ZERO)]
     read_to: Offset,
     /// The value of [`Log::rewrites`] when the log was last read.
     rewrites: u32,
     /// The log start offset when the log was last read.
+    #[default(Offset::ZERO)]
     start: Offset,
     /// The records found of each producer, indexed by its number minus 1.
     lanes: Vec<StoredOrdinals>,
@@ -168,7 +171,7 @@ impl PartitionAudit {
             }
             let found = &mut self.lanes[producer_index];
             let first = entry.batch.ordinal;
-            let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
+            let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset).offsets() as u32);
             for offsets in entry.offset_ranges() {
                 let first_readable = offsets.start.max(self.start).min(offsets.end);
                 let ordinals = ordinal(first_readable)..ordinal(offsets.end);

@@ -7,12 +7,13 @@ use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
 use crate::sim::ExternalMetrics;
 use crate::trace::{DuplicateKind, OutcomeCounts};
+use smart_default::SmartDefault;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
 /// The ledger of one partition: which records of real clients are acknowledged, stored, lost, duplicated and fetched.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 pub(in crate::sim) struct PartitionLedger {
     /// The acknowledged batches, keyed by base offset and digest, because two leaders can acknowledge the same offset.
     /// A batch is dropped when retention or compaction has removed it.
@@ -32,6 +33,7 @@ pub(in crate::sim) struct PartitionLedger {
     same_timestamp: Intervals,
     new_timestamp: Intervals,
     /// The offset up to which the log has been read, and the leader epoch of the last batch read.
+    #[default((Offset::ZERO, None))]
     read_to: (Offset, Option<LeaderEpoch>),
 }
 
@@ -69,7 +71,7 @@ fn digest_of(batch: &Batch) -> Option<u64> {
 /// Converts offsets to `u32`. No partition of a run gets four billion records, because the limit on payloads is reached
 /// first.
 fn narrow(offsets: Range<Offset>) -> Range<u32> {
-    let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
+    let narrow = |offset: Offset| u32::try_from(offset.0).unwrap_or(u32::MAX);
     narrow(offsets.start)..narrow(offsets.end)
 }
 
@@ -190,7 +192,7 @@ impl PartitionLedger {
             &mut self.same_timestamp,
             &mut self.new_timestamp,
         ] {
-            set.truncate(narrow(0..to).end);
+            set.truncate(narrow(Offset::ZERO..to).end);
         }
         self.again.split_off(&to);
         self.read_to = (to, epoch);

@@ -86,12 +86,12 @@ impl RecentRecords {
         // batch's hash apart from that of a producer id and an epoch.
         let write = match entry.batch.sequence() {
             Some(own) if entry.batch.transaction().is_some() => hash(own.producer_id, own.epoch.into()),
-            _ => hash(entry.base_offset, !u64::from(partition.index)),
+            _ => hash(entry.base_offset.0, !u64::from(partition.index)),
         };
         for (index, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
             let own = FirstOccurrence {
                 partition,
-                offset: entry.base_offset as u32,
+                offset: entry.base_offset.0 as u32,
                 write,
                 timestamp,
                 latest: timestamp,
@@ -144,7 +144,7 @@ impl RecentRecords {
     pub(super) fn truncate(&mut self, partition: PartitionId, to: Offset) {
         self.retries.truncate(partition, to);
         for map in &mut self.committed {
-            map.retain(|_, first| first.partition != partition || u64::from(first.offset) < to);
+            map.retain(|_, first| first.partition != partition || to > u64::from(first.offset));
         }
     }
 }

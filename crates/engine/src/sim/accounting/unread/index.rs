@@ -7,6 +7,7 @@ use super::passed::PassedIndex;
 use super::{AuthoritativeReplica, ShareLetterFilter, UnreadRange};
 use crate::apps::application::RedrivenOffsets;
 use crate::base::{Chunked, GroupId, GroupIndex, Offset, PartitionId, RecordId, ShortMap, TopicId, TopicIndex};
+use smart_default::SmartDefault;
 use std::cell::{RefCell, RefMut};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -57,15 +58,18 @@ pub(crate) struct UnreadIndex {
 }
 
 /// An [`UnreadRange`] as the last refresh found it.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, SmartDefault)]
 struct IndexedRange {
     records: VecDeque<(Offset, RecordId)>,
     replica: Option<AuthoritativeReplica>,
     redriven: RedrivenOffsets,
     rewrites: u32,
+    #[default(Offset::ZERO)]
     start: Offset,
     /// The offset from which on records may still be aborted.
+    #[default(Offset::ZERO)]
     stable_end: Offset,
+    #[default(Offset::ZERO)]
     end: Offset,
 }
 
@@ -80,7 +84,7 @@ impl IndexedRange {
         if is_same_log && self.start <= range.start && self.redriven == range.redriven {
             self.stable_end
         } else {
-            0
+            Offset::ZERO
         }
     }
 }
@@ -159,7 +163,7 @@ impl UnreadIndex {
 
     /// The partitions and offsets at which a record is unread.
     pub(crate) fn locations(&self, id: RecordId) -> impl Iterator<Item = (PartitionId, Offset)> {
-        let from_first = self.locations.range((id, TopicId(0).partition_at(0), 0)..);
+        let from_first = self.locations.range((id, TopicId(0).partition_at(0), Offset::ZERO)..);
         from_first
             .take_while(move |(other, ..)| *other == id)
             .map(|&(_, partition, offset)| (partition, offset))
@@ -172,7 +176,7 @@ impl UnreadIndex {
             .partitions
             .get(&range.partition)
             .map_or(&NONE, |indexed| &indexed.records);
-        let from = from.max(range.position.unwrap_or(0));
+        let from = from.max(range.position.unwrap_or(Offset::ZERO));
         let first = records.partition_point(|(offset, _)| *offset < from);
         records.range(first..).map(|(offset, _)| *offset)
     }

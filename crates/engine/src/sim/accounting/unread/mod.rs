@@ -63,7 +63,7 @@ impl<'w> UnreadRange<'w> {
     }
 
     pub(crate) fn has_records(&self) -> bool {
-        self.records_from(0).next().is_some()
+        self.records_from(Offset::ZERO).next().is_some()
     }
 
     fn includes(&self, entry: &LogEntry, offset: Offset) -> bool {
@@ -109,7 +109,7 @@ impl<'w> Focus<'w> {
             if let Some(commit) = commit.filter(|commit| Some(commit.offset) == resumes_at) {
                 redriven.add_listed(&commit);
             }
-            resumes_at.unwrap_or(0)
+            resumes_at.unwrap_or(Offset::ZERO)
         } else {
             // The next offset that the consumer of the partition will process, if it has one.
             position = self.owner_with_position(group, partition).map(|owned| owned.processed);

@@ -98,7 +98,7 @@ impl PassedIndex {
         for range in ranges {
             let new = range.cursor_at_end();
             let old = self.cursors.insert(range.partition, new);
-            let offsets = old.map_or(0, |old| old.read_until).max(range.log.start())..new.read_until;
+            let offsets = old.map_or(Offset::ZERO, |old| old.read_until).max(range.log.start())..new.read_until;
 
             let entries = range.log.entries_from(offsets.start);
             let records = entries

@@ -1,4 +1,4 @@
-use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription, TopicIndex};
+use crate::base::{Assignment, BrokerId, NodeId, Offset, OffsetAndMetadata, PartitionId, Subscription, TopicIndex};
 use crate::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use crate::setup::{Limits, Setup, parse_action};
 use crate::sim::{Focus, World};
@@ -92,10 +92,10 @@ impl Client {
     fn fetch(&mut self, partition: PartitionId) {
         let wanted = FetchPartition {
             partition,
-            fetch_offset: 0,
+            fetch_offset: Offset::ZERO,
             current_leader_epoch: None,
             last_fetched_epoch: None,
-            log_start: 0,
+            log_start: Offset::ZERO,
             max_bytes: 1_000_000,
             is_idle: false,
         };
@@ -124,7 +124,7 @@ impl Client {
             member: "".into(),
             instance: None,
             generation: None,
-            offsets: vec![(partition, OffsetAndMetadata::new(offset, None))],
+            offsets: vec![(partition, OffsetAndMetadata::new(Offset(offset), None))],
         };
         let coordinator = self.coordinator(group);
         self.ask(coordinator, ExternalRequest::OffsetCommit(commit));
@@ -196,10 +196,10 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_metrics_of_its_records(
     let found = client.0.find_real_records(keys[1], 1);
     assert_eq!(
         (keys.len(), found[0].offset, found[0].payload),
-        (2, 1, (PayloadId(0), 1))
+        (2, Offset(1), (PayloadId(0), 1))
     );
-    assert_eq!(client.0.real_record_at(orders, BrokerId(2), 1), Some(found[0]));
-    assert!(topic.record_at(0, 1).unwrap().acknowledged);
+    assert_eq!(client.0.real_record_at(orders, BrokerId(2), Offset(1)), Some(found[0]));
+    assert!(topic.record_at(0, Offset(1)).unwrap().acknowledged);
     assert_eq!(topic.real_producers().map(|id| &**id).collect::<Vec<_>>(), ["shop"]);
     assert_eq!(
         topic.writes().partitions.len(),
@@ -258,11 +258,11 @@ fn a_fetch_moves_no_position_if_its_client_id_has_the_partition_in_two_groups() 
     client.commit("audit", orders, 1);
     client.join("billing", orders);
     client.fetch(orders);
-    assert_eq!(positions(&client.0), [Some(3)]);
+    assert_eq!(positions(&client.0), [Some(Offset(3))]);
     client.join("audit", orders);
-    assert_eq!(positions(&client.0), [Some(3), Some(1)]);
+    assert_eq!(positions(&client.0), [Some(Offset(3)), Some(Offset(1))]);
     client.fetch(orders);
-    assert_eq!(positions(&client.0), [Some(2), Some(1)]);
+    assert_eq!(positions(&client.0), [Some(Offset(2)), Some(Offset(1))]);
 }
 
 #[test]

@@ -7,6 +7,7 @@ use crate::views::brokers::replica::Replica;
 use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{commit_mark, cursor, tick_symbol, watermark};
 use partitura_draw::{Ink, Placement, Point, RecordLook, Rect, Shape, Strip};
+use partitura_engine::base::Offset;
 use partitura_lesson::Detail;
 
 /// How long a dropped duplicate is shown, in wall-clock time.
@@ -41,11 +42,11 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
             if let Some(position) = stack.cursor {
                 if sheet.style.details.has(Detail::Commits)
                     && let Some(committed) = row.partition.committed
-                    && strip.shows(committed)
+                    && strip.shows(committed.0)
                 {
-                    shapes.extend(commit_mark(strip.border(committed), strip.rect));
+                    shapes.extend(commit_mark(strip.border(committed.0), strip.rect));
                 }
-                shapes.push(cursor(strip.border(position), strip.rect, Ink::Text));
+                shapes.push(cursor(strip.border(position.0), strip.rect, Ink::Text));
             }
             draw_watermark(sheet, stack, replica, strip);
             draw_duplicate(sheet, stack, strip, free_slot);
@@ -80,9 +81,9 @@ fn acknowledgements(sheet: &Sheet, stack: &Stack, replica: &Replica, strip: &Str
         .clamp(3.5, 8.0)
         .min(0.45 * strip.pitch.record);
     let mut shapes = Vec::new();
-    for (offset, cell) in strip.visible_records().filter(|(offset, _)| *offset < end) {
+    for (offset, cell) in strip.visible_records().filter(|(offset, _)| end > *offset) {
         let centre = Point::new(cell.centre().x, strip.rect.bottom() + 0.3 * radius);
-        let mark = match replica.is_acknowledged(sheet, &stack.row, offset) {
+        let mark = match replica.is_acknowledged(sheet, &stack.row, Offset(offset)) {
             true => tick_symbol(centre, radius).to_vec(),
             false => vec![Ink::Paper.fill().edged(Ink::Warn, 1.5).circle(centre, 0.75 * radius)],
         };

@@ -110,7 +110,7 @@ fn reader_line(stack: &Stack, leader: Option<BrokerId>, card: Rect) -> Option<Re
     };
     Some(ReaderLine::new(
         lane,
-        strip.border(stack.cursor?),
+        strip.border(stack.cursor?.0),
         y,
         Some(Point::new(card.x, card.centre().y)),
     ))

@@ -50,7 +50,7 @@ pub(in crate::views::flow) fn draw_lines(
             let Some(cursor) = cursor else { continue };
             // Groups at the same offset have their cursors side by side.
             let at_same_offset = row.cursors[..group].iter().filter(|other| **other == Some(*cursor));
-            let x = row.strip.border(*cursor) + CURSOR_PITCH * at_same_offset.count() as f64;
+            let x = row.strip.border(cursor.0) + CURSOR_PITCH * at_same_offset.count() as f64;
             let y = row.bounds.line_y(group, row.cursors.len());
             let of_group = || cards.iter().filter(|card| card.member.group == group);
             let owners = Vec::from_iter(of_group().filter(|card| card.member.partitions.contains(&index)));

@@ -92,7 +92,10 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
         return None;
     }
 
-    let span = row.strip.between(row.strip.border(cursor), row.strip.end()).inset(4.0);
+    let span = row
+        .strip
+        .between(row.strip.border(cursor.0), row.strip.end())
+        .inset(4.0);
     let top = row.strip.rect.bottom() + 4.0;
     let y = top + 0.6 * sheet.font;
     let label = sheet.text(span.centre().x, y, Ink::Text, format!("lag {}", grouped(row.waiting)));
@@ -103,7 +106,7 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
 
 /// Draws the committed offset, and frames the records between it and the cursor. `is_first` is for the top row.
 fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<Shape> {
-    let Some(committed) = row.committed.map(|offset| offset.min(row.strip.end_offset())) else {
+    let Some(committed) = row.committed.map(|offset| offset.min(Offset(row.strip.end_offset()))) else {
         return Vec::new();
     };
     // Without a position the partition has no owner. The next one starts from the committed offset, and so repeats or
@@ -111,17 +114,17 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     let is_at_risk = row.partition.position.is_none() && committed != cursor;
     // Unless the lesson's step is about commits, or records are at risk, the committed offset is only a small mark.
     let is_labelled = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
-    if !is_labelled && (row.strip.is_zoomed_out() || !row.strip.shows(committed)) {
+    if !is_labelled && (row.strip.is_zoomed_out() || !row.strip.shows(committed.0)) {
         return Vec::new();
     }
 
-    let x = row.strip.border(committed);
+    let x = row.strip.border(committed.0);
     let mut shapes = commit_mark(x, row.strip.rect).to_vec();
     if !is_labelled {
         return shapes;
     }
 
-    let count = grouped(committed.abs_diff(cursor));
+    let count = grouped(committed.0.abs_diff(cursor.0));
     let (risk_ink, text) = match committed.cmp(&cursor) {
         Ordering::Less => (Ink::Warn, format!("{count} not committed")),
         Ordering::Greater => (
@@ -152,20 +155,20 @@ fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<
         .traffic
         .work
         .reached(row.partition.index)
-        .min(row.strip.end_offset());
+        .min(Offset(row.strip.end_offset()));
     if !is_in_order || reached <= cursor || row.partition.position.is_none() {
         return None;
     }
 
-    let text = format!("{} read again", grouped(reached - cursor));
-    above(sheet, row, row.strip.border(cursor), Ink::Warn, &[text]);
+    let text = format!("{} read again", grouped((reached - cursor).offsets()));
+    above(sheet, row, row.strip.border(cursor.0), Ink::Warn, &[text]);
     Some(frame(row, cursor, reached, Ink::Warn))
 }
 
 /// Draws a frame around the records between two offsets.
 fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
-    let left = row.strip.border(from);
-    let right = row.strip.border(to);
+    let left = row.strip.border(from.0);
+    let right = row.strip.border(to.0);
     let bounds = Rect {
         x: left,
         w: right - left,

@@ -17,8 +17,8 @@ use super::{Flow, describe};
 use crate::drawing::{Click, LogPicture, RowBounds, Sheet, StoredRecord};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::{Ink, Pitch, RecordLook, Strip};
-use partitura_engine::base::NodeId;
+use partitura_draw::{Ink, Pitch, RecordLook};
+use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::SharePartitionView;
 use partitura_engine::server::share::RecordState;
@@ -31,7 +31,10 @@ const MIN_EMS_FOR_TEXT: f64 = 1.4;
 /// log is longer than the others.
 pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
     let cell_width = |(index, bounds): &(u16, RowBounds)| {
-        let end = sheet.focus.log_of(flow.topic.partition_at(*index)).map_or(0, Log::end);
+        let end = sheet
+            .focus
+            .log_of(flow.topic.partition_at(*index))
+            .map_or(Offset::ZERO, Log::end);
         sheet.cell_width(bounds.strip, end, flow.names_keys)
     };
     // The narrowest cell sets the width of all. A row that is too low for any text does not count.
@@ -56,7 +59,7 @@ pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout:
     let forecast = sheet.style.forecast.map(ClipLoad::of_topic);
     let pitch = sheet.zoom("topic", cells, &contents, forecast);
     for row in &mut rows {
-        row.strip = Strip::new(row.strip.rect, pitch, row.content.offsets.clone());
+        row.strip = row.content.strip(row.strip.rect, pitch);
     }
     rows
 }
@@ -119,7 +122,7 @@ pub(super) fn draw(
 }
 
 /// Whether a record that `state` does not list is known to be finished.
-fn is_unlisted_finished(state: &SharePartitionView, offset: u64) -> bool {
+fn is_unlisted_finished(state: &SharePartitionView, offset: Offset) -> bool {
     // No member has ever acquired a record from `end` on.
     if !(state.start..state.end).contains(&offset) {
         return offset < state.start;
@@ -132,7 +135,7 @@ fn is_unlisted_finished(state: &SharePartitionView, offset: u64) -> bool {
 
 /// Returns how a stored record is drawn: as read, unread, uncommitted, or held by a member of a share group.
 /// `has_handled` tells whether the shown group has handled the record at an offset.
-fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> RecordLook {
+fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(Offset) -> bool) -> RecordLook {
     let offset = record.offset;
     // A share group has a state for each record in flight, instead of a cursor.
     let is_read = if let Some(state) = row.shared {
@@ -171,6 +174,7 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(u64) -> bool) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_engine::base::Offset;
     use partitura_engine::observe::SharedRecordView;
 
     #[test]
@@ -182,14 +186,15 @@ mod tests {
         };
         let mut state = SharePartitionView {
             partition: 0,
-            start: 10,
-            end: 110,
+            start: Offset(10),
+            end: Offset(110),
             lag: 100,
             acquired: 100,
             available: 0,
-            records: (10..74).map(acquired).collect(),
+            records: (10..74).map(Offset).map(acquired).collect(),
         };
-        let finished = |state: &SharePartitionView| [9, 80, 110].map(|offset| is_unlisted_finished(state, offset));
+        let finished =
+            |state: &SharePartitionView| [9, 80, 110].map(|offset| is_unlisted_finished(state, Offset(offset)));
         assert_eq!(finished(&state), [true, false, false]);
         state.acquired = 64;
         assert_eq!(finished(&state), [true, true, false]);

@@ -4,8 +4,8 @@ use crate::drawing::{Click, Sheet, StripContent};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
-use partitura_draw::{Ink, PathData, Pitch, READ_OPACITY, Rect, Strip};
-use partitura_engine::base::ShortMap;
+use partitura_draw::{Ink, PathData, Pitch, READ_OPACITY, Rect};
+use partitura_engine::base::{Offset, ShortMap};
 use partitura_engine::observe::PartitionView;
 use partitura_format::{counted, grouped};
 use partitura_lesson::ViewId;
@@ -54,8 +54,8 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         );
         let symptom = flow.symptoms.of_partition(partition.index);
         let symptom_ink = symptom.map(|symptom| severity_ink(symptom.severity));
-        let strip = Strip::new(rect, scale, content.offsets);
-        let cursor_x = strip.border(content.cursor.unwrap_or(0));
+        let strip = content.strip(rect, scale);
+        let cursor_x = strip.border(content.cursor.unwrap_or(Offset::ZERO).0);
         let end_x = strip.end();
         let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
 
@@ -97,7 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
 /// Returns what the thin strip of `partition` must show. Its cursor is where its backlog begins.
 fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripContent {
     let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
-    let offsets = log.map_or(0..0, |log| log.start()..log.end());
+    let offsets = log.map_or(Offset::ZERO..Offset::ZERO, |log| log.start()..log.end());
     StripContent {
         cursor: Some(offsets.end.saturating_sub(partition.unprocessed)),
         offsets,

@@ -55,8 +55,8 @@ impl<'f> Row<'f> {
         let id = flow.topic.partition_at(index);
         let log = sheet.focus.world().log_of(id);
         // A log that no broker has created yet is drawn as empty.
-        let start = log.map_or(0, Log::start);
-        let end = log.map_or(0, Log::end);
+        let start = log.map_or(Offset::ZERO, Log::start);
+        let end = log.map_or(Offset::ZERO, Log::end);
 
         // A share group's cursor is its start offset. It has none in a partition for which it has no state yet.
         let mut shares = flow.share_group.iter().flat_map(|group| &group.partitions);
@@ -68,7 +68,7 @@ impl<'f> Row<'f> {
             None => cursors(sheet, flow, index, has_commits),
         };
         // The first cursor is the shown group's. Count what retention has deleted ahead of it before it is clamped.
-        let expired = cursors[0].map_or(0, |cursor| start.saturating_sub(cursor));
+        let expired = cursors[0].map_or(0, |cursor| start.since(cursor).offsets());
         cursors
             .iter_mut()
             .flatten()
@@ -116,7 +116,7 @@ impl<'f> Row<'f> {
             id,
             log,
             bounds,
-            strip: Strip::new(bounds.strip, cells, start..end),
+            strip: content.strip(bounds.strip, cells),
             content,
             named: named.filter_map(|record| record.offset).collect(),
             high_watermark: sheet.focus.readable_end(id),

@@ -8,6 +8,7 @@ use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, consumers};
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip};
 use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::Offset;
 use partitura_format::{counted, grouped, time_exact};
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::projections::system::Party;
@@ -41,10 +42,10 @@ pub(super) fn lay_out<'t>(
             .shown
             .and_then(|side| record_flow(sheet.run, Party::Output(sheet.focus.group), side.id));
         let per_s = written.map_or(0.0, |written| written.per_s(sheet.now));
-        let end = topic.shown.map_or(0, |side| side.log.end());
-        let next = topic.shown.map_or(0, |side| side.next.min(end));
+        let end = topic.shown.map_or(Offset::ZERO, |side| side.log.end());
+        let next = topic.shown.map_or(Offset::ZERO, |side| side.next.min(end));
         let content = StripContent {
-            offsets: topic.shown.map_or(0, |side| side.log.start())..end,
+            offsets: topic.shown.map_or(Offset::ZERO, |side| side.log.start())..end,
             cursor: Some(next),
             per_s,
         };
@@ -65,7 +66,7 @@ pub(super) fn lay_out<'t>(
         let inlet = Point::new(card.x, y.min(card.bottom() - 0.3 * card.h));
         SideRow {
             topic,
-            line: has_reader.then(|| ReaderLine::new(bounds.strip, strip.border(next), y, Some(inlet))),
+            line: has_reader.then(|| ReaderLine::new(bounds.strip, strip.border(next.0), y, Some(inlet))),
             bounds,
             strip,
             card,

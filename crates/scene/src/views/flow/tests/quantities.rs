@@ -242,7 +242,7 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
     );
     let uncommitted = playback.run().projections().traffic.work.position(0).unwrap() - partition.committed.unwrap();
     assert_eq!(
-        uncommitted + deleted[0] + picture.hotspot("lane-0").value.unwrap(),
+        uncommitted.offsets() + deleted[0] + picture.hotspot("lane-0").value.unwrap(),
         partition.lag
     );
 }

@@ -4,6 +4,7 @@ use crate::drawing::{ProducerCard, Sheet};
 use crate::views::log::scene::{LogScene, ReplicaLog, TopicLogs};
 use crate::views::log::strip::COLUMNS;
 use partitura_draw::{Course, Point, Rect};
+use partitura_engine::base::Offset;
 use std::ops::Range;
 
 // The height of a record.
@@ -70,7 +71,7 @@ impl PlacedLog<'_> {
 
     /// The index of the column border after the log's last entry.
     pub(super) fn end(&self) -> usize {
-        self.replica.strip.border(u64::MAX)
+        self.replica.strip.border(Offset::MAX)
     }
 
     /// The free slot for the next record.

@@ -38,7 +38,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     // it has 3 bits of the topic, 5 of the broker, and 8 of the offset.
     let (partition, broker) = replica.id;
     let log_number = (partition.topic.0 % 8) << 5 | u16::from(broker.0 % 32);
-    let instance = log_number << 8 | (column.offsets.start % 256) as u16;
+    let instance = log_number << 8 | (column.offsets.start.0 % 256) as u16;
     let tile = sheet.tile(*id, instance, rect).with_look(look);
     Some(tile.quiet_if(replica.is_down))
 }
@@ -117,7 +117,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
         let tile = tile.map(|tile| {
             if fits_offset(&tile) {
-                tile.numbered(offset)
+                tile.numbered(offset.0)
             } else {
                 tile
             }
@@ -168,7 +168,7 @@ fn empty_slot(sheet: &Sheet, column: &StripColumn, rect: Rect) -> impl Iterator<
 fn number(column: &StripColumn) -> String {
     match (column.offsets.start, column.offsets.end - 1) {
         (first, last) if first == last => first.to_string(),
-        (first, last @ ..1_000) if column.content == ColumnContent::Deleted => format!("{first}–{last}"),
+        (first, last) if last < 1_000 && column.content == ColumnContent::Deleted => format!("{first}–{last}"),
         _ => String::new(),
     }
 }
@@ -206,8 +206,8 @@ fn add_tooltip(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Re
         ColumnContent::More | ColumnContent::Nothing => ("not shown".to_owned(), Click::NOTHING),
     };
     let tooltip = match (column.offsets.start, column.offsets.end - 1) {
-        (first, last) if first == last => format!("Offset {}, {content}", grouped(first)),
-        (first, last) => format!("Offsets {} to {}, {content}", grouped(first), grouped(last)),
+        (first, last) if first == last => format!("Offset {}, {content}", grouped(first.0)),
+        (first, last) => format!("Offsets {} to {}, {content}", grouped(first.0), grouped(last.0)),
     };
     sheet.hotspot(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
 

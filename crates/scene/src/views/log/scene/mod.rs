@@ -444,7 +444,7 @@ impl TopicFacts<'_> {
             brackets: brackets::brackets(&strip, log, &decided_producers),
             is_in_transaction: transactions().next().is_some(),
             lines: lines.map(|(offset, next_limit)| (offset < next_limit && is_read).then(|| strip.border(offset))),
-            metrics: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
+            metrics: format!("start {} · end {}", grouped(log.start().0), grouped(log.end().0)),
             size: bytes_down(log.bytes()),
             widths: Vec::new(),
             next: cleanup.next(),

@@ -3,7 +3,7 @@
 use super::ReplicaLog;
 use crate::views::log::cleanup::SegmentState;
 use crate::views::log::strip::{Describe, LogStrip, SegmentFrame};
-use partitura_engine::base::{BrokerId, PartitionId};
+use partitura_engine::base::{BrokerId, Offset, PartitionId};
 use partitura_engine::log::StoreCall;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
@@ -42,14 +42,16 @@ pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, descr
         _ => Some(format!("cannot {}", refused.join(" or "))),
     };
 
-    let log_end = world.replica_at(reader, id).map_or(0, |replica| replica.log().end());
+    let log_end = world
+        .replica_at(reader, id)
+        .map_or(Offset::ZERO, |replica| replica.log().end());
     let deleted_end = if store.segments(id).is_empty() {
         store.deleted_end(id)
     } else {
         None
     };
     // If all segments are deleted, the lane says so. The flag marks them as lost: the local log ends before them.
-    let emptied = deleted_end.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
+    let emptied = deleted_end.map(|end| (format!("deleted up to offset {}", grouped((end - 1).0)), log_end < end));
     ReplicaLog {
         // Brokers are numbered from 1, so 0 can stand for the store.
         id: (id, BrokerId(0)),

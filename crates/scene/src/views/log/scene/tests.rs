@@ -256,11 +256,16 @@ fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
                 assert!(columns.len() <= COLUMNS, "{policy} at {ms}: {}", drawn(replica));
                 let end = columns.iter().fold(0, |next, column| {
                     assert_eq!(column.offsets.start, next, "{policy} at {ms}: {}", drawn(replica));
-                    column.offsets.end
+                    column.offsets.end.0
                 });
                 assert_eq!(
                     end,
-                    run.world().replica_at(replica.id.1, replica.id.0).unwrap().log().end()
+                    run.world()
+                        .replica_at(replica.id.1, replica.id.0)
+                        .unwrap()
+                        .log()
+                        .end()
+                        .0
                 );
             }
         }

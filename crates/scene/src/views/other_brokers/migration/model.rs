@@ -4,6 +4,7 @@ use crate::drawing::{Sheet, StoredRecord};
 use crate::views::other_brokers::broker::ComparedBroker;
 use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};
 use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::base::Offset;
 use partitura_engine::wire::WorkItem;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort;
@@ -100,8 +101,13 @@ fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
         let Some(log) = id.and_then(|id| sheet.focus.log_of(id)) else {
             continue;
         };
-        let position = partition.position.or(partition.committed).unwrap_or(0).max(log.start());
-        let records = (position..log.end())
+        let position = partition
+            .position
+            .or(partition.committed)
+            .unwrap_or(Offset::ZERO)
+            .max(log.start());
+        let records = position
+            .until(log.end())
             .take(MAX_WAITING)
             .filter_map(|offset| StoredRecord::at(log, offset));
         messages.extend(records.map(|StoredRecord { sent_us, id, .. }| MigratedMessage { sent_us, id }));

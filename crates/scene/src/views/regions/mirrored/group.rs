@@ -109,7 +109,7 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Ve
     // `caption` chooses the y, from the first of the given rows that has space.
     let label = text_at(to.x - 4.0, 0.0, layout.font, text).end();
     column.caption(sheet, label.ink(Ink::Warn), &[layout.gap_y(target), layout.middle_y()]);
-    let distance = counted(position.abs_diff(translated), "offset");
+    let distance = counted(position.0.abs_diff(translated.0), "offset");
     // The group can go back in the source after its offset was translated.
     let direction = if translated > position {
         "ahead of the group"

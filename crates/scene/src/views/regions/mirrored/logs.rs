@@ -72,7 +72,7 @@ fn draw_log(sheet: &mut Sheet, column: &Column, log: &RegionLog) {
         look: &look,
         ..LogPicture::new(&format!("log-{region}-{topic}"), log.log, strip)
     });
-    let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");
+    let offsets = counted(log.log.end().since(log.log.start()).offsets(), "offset");
     let description = format!("In {region}, P{} of {topic} has {offsets}.", pair.partition);
     sheet.part(&part_name(log.region, topic), strip.rect, description, Click::NOTHING);
 }
@@ -145,7 +145,10 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
     // The part of the way that the records have covered.
     let share = (age_us as f64 / latency_us as f64).min(1.0);
     let cells = strip.visible_records();
-    for (offset, cell) in cells.filter(|(offset, _)| fetched.contains(offset) && *offset >= pair.remote.stored.end) {
+    for (offset, cell) in cells
+        .map(|(offset, cell)| (Offset(offset), cell))
+        .filter(|(offset, _)| fetched.contains(offset) && *offset >= pair.remote.stored.end)
+    {
         let Some(record) = StoredRecord::at(pair.source.log, offset) else {
             continue;
         };

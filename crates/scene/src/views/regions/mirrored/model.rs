@@ -88,7 +88,7 @@ impl<'w> LogPair<'w> {
             return None;
         }
         // Only markers, aborted records and duplicates change a record's distance from the end.
-        let expected = remote.log.end().saturating_sub(remote.stored.end - offset);
+        let expected = remote.log.end().saturating_sub((remote.stored.end - offset).offsets());
         offset_in(remote.log, expected, self.source.log, offset)
     }
 
@@ -156,7 +156,7 @@ impl<'w> RegionLog<'w> {
         let group_offset = position.or(committed);
         // Find the ranges that the group has processed. Its offset is only a hint for where to probe, so any will do if
         // it has none.
-        let processed = matching_ranges(&offsets, group_offset.unwrap_or(0), |offset| {
+        let processed = matching_ranges(&offsets, group_offset.unwrap_or(Offset::ZERO), |offset| {
             topic.has_handled(partition, offset)
         });
         let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];

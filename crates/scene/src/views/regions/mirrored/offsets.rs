@@ -30,10 +30,10 @@ pub(super) fn offset_in(log: &Log, expected: Offset, other: &Log, offset: Offset
 /// Returns the source's log start offset if the source no longer has the record.
 pub(super) fn position_in_source(source: &Log, remote: &Log, offset: Offset) -> Offset {
     let in_source = |offset: Offset| offset_in(source, offset, remote, offset);
-    let after_previous = || Some(in_source(offset.checked_sub(1)?)? + 1);
+    let after_previous = || Some(in_source(offset.previous()?)? + 1);
     let position = in_source(offset).or_else(after_previous);
     position
-        .unwrap_or(0)
+        .unwrap_or(Offset::ZERO)
         .clamp(source.start(), source.end().max(source.start()))
 }
 
@@ -44,7 +44,7 @@ pub(super) fn matching_ranges(
     near: Offset,
     is_match: impl Fn(Offset) -> bool,
 ) -> Vec<Range<Offset>> {
-    let evenly_spaced = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
+    let evenly_spaced = (0..PROBES).map(|probe| all.start + all.end.since(all.start).offsets() * probe / PROBES);
     let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];
     let mut probes: Vec<Offset> = evenly_spaced
         .chain(edges)
@@ -63,7 +63,7 @@ pub(super) fn matching_ranges(
         }
         // A range begins or ends between the two probes. Bisect to find where.
         while after - before > 1 {
-            let middle = before.midpoint(after);
+            let middle = Offset(before.0.midpoint(after.0));
             if is_match(middle) == open_start.is_some() {
                 before = middle;
             } else {
@@ -85,9 +85,12 @@ mod tests {
 
     #[test]
     fn stretches_have_their_exact_ends() {
-        let wanted = [10..4_321, 7_000..7_002, 9_990..10_000];
+        let wanted = [10..4_321, 7_000..7_002, 9_990..10_000].map(|range| Offset(range.start)..Offset(range.end));
         let has = |offset| wanted.iter().any(|stretch| stretch.contains(&offset));
-        assert_eq!(matching_ranges(&(10..10_000), 7_002, has), wanted);
-        assert_eq!(matching_ranges(&(5..5), 5, |_| true), []);
+        assert_eq!(
+            matching_ranges(&(Offset(10)..Offset(10_000)), Offset(7_002), has),
+            wanted
+        );
+        assert_eq!(matching_ranges(&(Offset(5)..Offset(5)), Offset(5), |_| true), []);
     }
 }

@@ -43,7 +43,7 @@ impl Strips {
 
     /// Returns the x of the border in front of a source offset.
     pub(super) fn x(&self, offset: Offset) -> f64 {
-        self.source.border(offset)
+        self.source.border(offset.0)
     }
 
     /// Returns the part of `lane` that shows the source offsets `offsets`.

@@ -105,7 +105,7 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
         return;
     };
     let (from, to) = layout.link(leader, index);
-    let slot = strip.slot(strip.border(site.log.end()));
+    let slot = strip.slot(strip.border(site.log.end().0));
     let rect = around(between(from, to, progress), slot.w, slot.h);
     // One tile stands for the batch in flight: its first record, which the leader has at the follower's log end.
     if records > 0
