@@ -94,7 +94,8 @@ export async function startWork({ newContext, base, pick, random, sleep }) {
   }
 
   async function design(tab) {
-    const board = (tab) => tab.getByRole("link", { name: /Book each payment/ });
+    // The start page has a link of the same name, which leads outside the assignment.
+    const board = (tab) => tab.locator("#app .path-lessons").getByRole("link", { name: /Book each payment/ });
     await go(tab, assignment);
     await press(board(tab));
     await tab.getByTestId("add-consumers").waitFor();
