@@ -86,4 +86,4 @@ pub fn revert_button(direction: UndoDirection, change: Option<&str>, on_intent: 
 }
 
 /// The placeholder of the *Run until* field, which is also used if the field is submitted empty.
-const EXAMPLE: &str = "lag > 100";
+const EXAMPLE: &str = "unprocessed > 100";

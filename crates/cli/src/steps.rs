@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::input::read_scenario;
 use crate::table;
-use partitura_engine::base::{BrokerIds, Micros, Offset};
+use partitura_engine::base::{BrokerIds, Micros, Offset, OffsetSpan};
 use partitura_engine::observe::{BrokerView, ClusterView, GroupView, PartitionView};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::{Focus, ProcessState, World};
@@ -280,9 +280,12 @@ impl Group {
         let offsets = view.partitions.iter().map(|partition| Offsets {
             partition: partition.partition,
             current_offset: partition.committed,
-            log_end_offset: partition.end,
-            // Without a live leader the end is unknown, and so is the lag.
-            lag: partition.end.map(|_| partition.lag),
+            // Only a leader that runs can tell the end, and so the lag.
+            log_end_offset: partition.end.filter(|_| partition.has_leader),
+            lag: partition
+                .committed_lag
+                .filter(|_| partition.has_leader)
+                .map(OffsetSpan::offsets),
             owner: partition.owner,
         });
         Self {

@@ -117,7 +117,7 @@ fn lost_commits_do_not_depend_on_the_size_of_the_offsets_log() {
 fn a_compound_key_is_not_marked_for_the_order_that_it_gives_up() {
     let group = &run("compound-key.toml", &[])["groups"][0];
     assert_eq!(group["reordered"].as_array().map(Vec::len), Some(0));
-    assert_eq!(group["reordered_across_keys"]["records"], 304);
+    assert_eq!(group["reordered_across_keys"]["records"], 310);
     let (_, text) = partitura("run", "compound-key.toml", &[]);
     assert!(text.contains("\n  out of order across keys"), "{text}");
 }

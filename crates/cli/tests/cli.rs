@@ -708,7 +708,7 @@ fn steps_reports_the_state_at_each_step() {
             .map(|member| member["assigned"].as_array().unwrap().len())
             .collect()
     };
-    assert_eq!(assigned(group), [2, 1]);
+    assert_eq!(assigned(group), [1, 2]);
 
     let broker_lost = &steps[4]["brokers"][2];
     assert_eq!(

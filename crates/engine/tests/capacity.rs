@@ -100,7 +100,7 @@ fn a_broker_over_its_capacity_fills_the_buffer_until_send_blocks_and_times_out()
         "{} µs",
         world.first().blocked_us()
     );
-    let records = u64::from(view.partitions[0].in_per_s + view.partitions[1].in_per_s);
+    let records = u64::from(view.partitions[0].sent_per_s + view.partitions[1].sent_per_s);
     assert!(records < 300, "what blocks is not sent: {records} a second");
 }
 
@@ -175,31 +175,34 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
         (1_600..2_000).contains(&hottest.unwrap()),
         "360 a second at 5 ms: {hottest:?}"
     );
-    let drain = world.first().drain();
+    let drain = world.first().progress();
     assert_eq!(
-        drain[0].when,
+        drain[0].drain,
         DrainTime::Never(NoDrainReason::NotFaster),
         "{:?}",
         drain[0]
     );
-    assert_eq!(drain[1].when, DrainTime::Empty, "{:?}", drain[1]);
+    assert_eq!(drain[1].drain, DrainTime::Empty, "{:?}", drain[1]);
 
     // No new records arrive. The consumer drains the lag at 200 records per second.
     world.command(&Command::Rate(0));
     world.run_until(27 * SECOND);
-    let drain = world.first().drain()[0];
-    let DrainTime::In(us) = drain.when else {
+    let drain = world.first().progress().remove(0);
+    let DrainTime::In(us) = drain.drain else {
         panic!("{drain:?}")
     };
     world.run_until(27_000_000 + us - us / 10);
-    assert!(world.first().view().partitions[0].lag > 0);
+    assert!(world.first().progress()[0].waiting > 0);
     world.run_until(27_000_000 + us + us / 10 + 3_000_000);
-    assert_eq!(world.first().view().partitions[0].lag, 0, "as it was said");
+    assert_eq!(world.first().progress()[0].committed_lag.unwrap(), 0, "as it was said");
 
     world.command(&Command::Rate(400));
     world.command(&Command::Consumers(0));
     world.run_until(world.now() + 10_000_000);
-    assert_eq!(world.first().drain()[0].when, DrainTime::Never(NoDrainReason::NoOwner));
+    assert_eq!(
+        world.first().progress()[0].drain,
+        DrainTime::Never(NoDrainReason::NoOwner)
+    );
 }
 
 #[test]
@@ -282,7 +285,7 @@ fn a_consumer_over_its_quota_is_throttled_and_its_lag_grows() {
         matches!(client, NodeId::Consumer(_))
     };
     assert!(events(&world, throttled) > 0);
-    assert!(world.first().view().partitions[0].lag > 5_000);
+    assert!(world.first().progress()[0].committed_lag.unwrap() > 5_000);
     assert_eq!(world.first().writes().failed, 0, "the producers are not concerned");
 }
 

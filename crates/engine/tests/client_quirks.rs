@@ -103,7 +103,7 @@ fn ending(world: &World) -> Ending {
         .view()
         .partitions
         .into_iter()
-        .map(|row| Some(row.committed?.0));
+        .map(|row| Some(row.progress.committed?.0));
     Ending::new(
         metric(world, "effects"),
         metric(world, "redelivered") > 0,

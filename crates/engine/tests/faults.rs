@@ -347,11 +347,8 @@ fn the_backlog_does_not_jump_while_a_new_owner_looks_up_its_offset() {
     for ms in 30_000..34_000 {
         world.run_until(ms * MS);
         let view = world.first().view();
-        let mut owned = view.consumers.iter().flat_map(|consumer| &consumer.owned);
-        assert!(
-            view.partitions[0].unprocessed < 50 && owned.all(|own| own.processed > 200),
-            "at {ms} ms"
-        );
+        let progress = &view.partitions[0].progress;
+        assert!(progress.waiting < 50 && progress.next.unwrap() > 200, "at {ms} ms");
     }
     assert_eq!(world.first().view().group.generation, 2);
 }

@@ -4,6 +4,7 @@ use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{ErrorCode, MS, NodeId, SECOND};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::GroupView;
+use partitura_engine::observe::PartitionProgress;
 use partitura_engine::setup::{check_command, parse_action, write_action};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, MemberActivity, PositionWhy};
@@ -63,13 +64,20 @@ fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
             further
                 .partitions
                 .iter()
-                .all(|partition| partition.lag == 0 && partition.owner.is_some())
+                .all(|partition| partition.committed_lag.unwrap() == 0 && partition.owner.is_some())
         );
     }
     assert_eq!(group(&world, "billing").member_list.len(), 3);
     assert_eq!(world.first().view().group.id, "readers");
     assert_eq!(world.first().view().groups.len(), 3);
-    assert!(world.first().view().partitions.iter().all(|row| row.unprocessed == 0));
+    assert!(
+        world
+            .first()
+            .view()
+            .partitions
+            .iter()
+            .all(|row| row.progress.waiting == 0)
+    );
 }
 
 #[test]
@@ -135,18 +143,14 @@ fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
 fn a_slow_consumer_builds_up_lag_and_a_fast_one_does_not() {
     let world = two_consumers(4).at(2 * SECOND, "slow:c1:200").play(6 * SECOND);
     let consumers = world.first().view().consumers;
-    assert!(
-        consumers[0].lag > 50 && consumers[1].lag < 20,
-        "{} {}",
-        consumers[0].lag,
-        consumers[1].lag
-    );
+    let lags = [1, 2].map(|number| PartitionProgress::total_committed_lag(&world.first().progress_of_consumer(number)));
+    assert!(lags[0] > 50 && lags[1] < 20, "{lags:?}");
     assert_eq!(consumers[0].slow_us, Some(200_000));
     let lagging = group(&world, "readers");
     let oldest = lagging
         .partitions
         .iter()
-        .map(|partition| partition.lag_us)
+        .filter_map(|partition| partition.lag_us)
         .max()
         .unwrap();
     assert!(oldest > 1_000_000, "the oldest waits for more than a second: {oldest}");
@@ -170,7 +174,7 @@ fn after_a_seek_committed_records_are_read_again() {
             .group
             .partitions
             .iter()
-            .all(|partition| partition.lag == 0),
+            .all(|partition| partition.committed_lag.unwrap() == 0),
         "and committed again"
     );
     assert!(!happened(&world, |fact| matches!(fact, Fact::SeekRefused { .. })));

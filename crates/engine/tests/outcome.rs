@@ -193,7 +193,7 @@ fn outcomes_add_up(case: &str, world: &World) -> [u64; 6] {
         .view()
         .partitions
         .iter()
-        .map(|row| row.unprocessed)
+        .map(|row| row.progress.waiting)
         .sum::<u64>();
     let retries = world.first().retries();
     let outcomes = [

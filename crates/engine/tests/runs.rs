@@ -39,7 +39,9 @@ fn every_record_is_acknowledged_and_processed_once() {
         );
         let view = world.first().view();
         assert!(
-            view.partitions.iter().all(|p| p.lag == 0 && p.unprocessed == 0),
+            view.partitions
+                .iter()
+                .all(|p| p.progress.committed_lag.unwrap() == 0 && p.progress.waiting == 0),
             "{acks:?}"
         );
         assert!(view.replicas.iter().all(|r| r.high_watermark == r.log_end), "{acks:?}");
@@ -212,11 +214,11 @@ fn assert_consistent(view: &ClusterView) {
             );
         }
     }
-    for owned in view.consumers.iter().flat_map(|consumer| &consumer.owned) {
+    for owned in &view.group.partitions {
         let high_watermark = leaders
             .get(&owned.partition)
             .map_or(Offset::ZERO, |leader| leader.high_watermark);
-        assert!(owned.processed <= high_watermark, "read beyond the high watermark");
+        assert!(owned.position <= Some(high_watermark), "read beyond the high watermark");
     }
     let owners: Vec<u16> = view
         .consumers

@@ -86,7 +86,7 @@ fn a_record_that_always_fails_holds_the_commit_and_its_key() {
         let world = eight_workers()
             .settings(&[("poison", "offset:0:100"), ("worker.order", order)])
             .play(60 * SECOND);
-        assert_eq!(world.first().view().partitions[0].committed, Some(Offset(100)));
+        assert_eq!(world.first().view().partitions[0].progress.committed, Some(Offset(100)));
         let [sent, processed, unprocessed] = metrics(&world, ["sent", "processed", "unprocessed"]);
         assert_eq!(processed + unprocessed, sent);
         unprocessed

@@ -3,14 +3,8 @@
 use crate::values::SettingValues;
 use partitura_engine::apps::application::{CommitStrategy, ConsumerRole, FailurePolicy, Guarantee};
 use partitura_engine::base::GroupIndex;
-use partitura_engine::setup::{GroupSetup, Setting, Setup};
+use partitura_engine::setup::{Commit, GroupSetup, Setting, Setup};
 use partitura_format::joined;
-
-/// Whether the exported consumer config enables auto-commit. An application with an output commits manually, because
-/// its results must be stored before its offsets.
-pub(crate) fn commits_automatically(group: &GroupSetup) -> bool {
-    group.consumer.auto_commit && !group.application.has_output()
-}
 
 /// Lists what the application of `group` must implement itself, in one or two sentences for each item.
 pub(crate) fn duties(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<String> {
@@ -95,18 +89,21 @@ fn workers(values: &SettingValues) -> Option<String> {
 /// Describes when the application must commit, or for Kafka Streams how to close it. `None` if it need not do anything.
 fn commit(group: &GroupSetup, values: &SettingValues) -> Option<String> {
     let application = &group.application;
-    // This sentence covers the setting, so the export need not list it among the rest.
-    values.skip(&[Setting::COMMIT]);
+    // This sentence covers both settings, so the export need not list them among the rest.
+    values.skip(&[Setting::COMMIT, Setting::ENABLE_AUTO_COMMIT]);
     if application.stream.is_kafka_streams() {
         return values
             .changed(Setting::LEAVE_GROUP_ON_CLOSE)
             .map(|_| "Close it with the option to leave the group.".to_owned());
     }
-    if commits_automatically(group) || application.has_transactions() {
+    let Commit::Manual(strategy) = group.commit() else {
+        return None;
+    };
+    if application.has_transactions() {
         return None;
     }
 
-    let when = match application.commit {
+    let when = match strategy {
         _ if application.workers > 1 => "each partition up to its first record that is not finished",
         CommitStrategy::EachRecord => "after each record",
         CommitStrategy::BeforeProcessing => "after each poll(), before its records are processed",
@@ -142,8 +139,8 @@ fn failures(setup: &Setup, group: GroupIndex, values: &SettingValues) -> Vec<Str
         }
     }];
 
-    // Each retry topic, or tier, has a group of its own. If transactions write to it, it must skip aborted records.
-    let isolation = if application.has_transactions() {
+    // Each retry topic, or tier, has a group of its own.
+    let isolation = if group_setup.skips_aborted(ConsumerRole::Retry(1)) {
         " and isolation.level=read_committed"
     } else {
         ""

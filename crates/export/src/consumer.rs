@@ -7,7 +7,7 @@ use crate::{DesignFile, application, bootstrap_servers};
 use partitura_engine::apps::application::{FailurePolicy, Guarantee};
 use partitura_engine::base::GroupIndex;
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
-use partitura_engine::setup::{Setting, Setup};
+use partitura_engine::setup::{Commit, Setting, Setup};
 use partitura_format::{counted, joined};
 
 /// The settings of a consumer that Kafka Streams passes on. The simulator has Kafka's default for each.
@@ -29,7 +29,7 @@ const OF_STREAMS: &[&Setting] = &[
 const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 
 /// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
-/// the placeholder group of a topic without consumers.
+/// the placeholder group of a topic without consumers, or a group whose topics are deleted.
 pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     let group_setup = &setup.groups[group];
     let values = SettingValues::of_group(setup, group);
@@ -40,7 +40,7 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
         .iter()
         .map(|topic| &*setup.topics[*topic].name)
         .collect();
-    if setup.is_spare_group(group) {
+    if setup.is_spare_group(group) || setup.reads_only_deleted_topics(group) {
         return Vec::new();
     }
 
@@ -80,6 +80,9 @@ pub(crate) fn of_group(setup: &Setup, group: GroupIndex) -> Vec<DesignFile> {
     lines.paragraph("Kafka has no settings for the following. The application must do it:");
     for duty in application::duties(setup, group, &values) {
         lines.comment(&format!("- {duty}"));
+    }
+    if group_setup.commit() != Commit::Auto {
+        values.skip(&[Setting::AUTO_COMMIT_INTERVAL_MS]);
     }
     // The file ends with the changed settings that nothing has covered. These are covered elsewhere.
     values.skip(&[
@@ -129,18 +132,18 @@ fn consumer(lines: &mut CommentedFile, setup: &Setup, group: GroupIndex, values:
     deserializers(lines);
     // Always write these two, because the simulator's default is not Kafka's.
     lines.set(Setting::AUTO_OFFSET_RESET, values.get(Setting::AUTO_OFFSET_RESET));
-    lines.set(
-        Setting::ENABLE_AUTO_COMMIT,
-        application::commits_automatically(group_setup),
-    );
-    // It is covered, so keep it out of the list of remaining settings at the end of the file.
-    values.skip(&[Setting::ENABLE_AUTO_COMMIT]);
+    lines.set(Setting::ENABLE_AUTO_COMMIT, group_setup.commit() == Commit::Auto);
     if protocol == Protocol::Consumer {
         lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
     }
 
+    if group_setup.commit() == Commit::Auto
+        && let Some(interval) = values.changed(Setting::AUTO_COMMIT_INTERVAL_MS)
+    {
+        lines.set(Setting::AUTO_COMMIT_INTERVAL_MS, interval);
+    }
+
     let consumer_only = [
-        Setting::AUTO_COMMIT_INTERVAL_MS,
         Setting::ISOLATION_LEVEL,
         Setting::MAX_POLL_RECORDS,
         Setting::PARTITION_ASSIGNMENT_STRATEGY,
@@ -265,26 +268,29 @@ fn identity(lines: &mut CommentedFile, setup: &Setup, prefix: &str, values: &Set
 
 /// Generates the config file of the consumers of each share group.
 pub(crate) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile> {
-    setup.share_groups().map(|(topic, group)| {
-        let name = &group.name;
-        let topic_name = &setup.topics[topic].name;
-        let mut lines = CommentedFile::new(
-            "",
-            format!("The settings of the share group {name}, which reads {topic_name}."),
-        );
-        let instances = counted(group.consumers.into(), "instance");
-        lines.comment(&format!("Run a KafkaShareConsumer in {instances}."));
-        lines.set("bootstrap.servers", bootstrap_servers(setup));
-        lines.set(Setting::GROUP_ID, name);
-        deserializers(&mut lines);
+    setup
+        .share_groups()
+        .filter(|(topic, _)| !setup.topics[*topic].is_deleted)
+        .map(|(topic, group)| {
+            let name = &group.name;
+            let topic_name = &setup.topics[topic].name;
+            let mut lines = CommentedFile::new(
+                "",
+                format!("The settings of the share group {name}, which reads {topic_name}."),
+            );
+            let instances = counted(group.consumers.into(), "instance");
+            lines.comment(&format!("Run a KafkaShareConsumer in {instances}."));
+            lines.set("bootstrap.servers", bootstrap_servers(setup));
+            lines.set(Setting::GROUP_ID, name);
+            deserializers(&mut lines);
 
-        let mut changed = SettingValues::of_topic(setup, topic)
-            .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
-        // The members of a share group run the application of the topic's first consumer group.
-        if let Some(first_group) = setup.groups_of(topic).next() {
-            changed.extend(SettingValues::of_group(setup, first_group).all_changed(&[Setting::MAX_POLL_RECORDS]));
-        }
-        changed.iter().for_each(|(name, value)| lines.set(name, value));
-        lines.into_file(format!("share-consumer-{name}"))
-    })
+            let mut changed = SettingValues::of_topic(setup, topic)
+                .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
+            // The members of a share group run the application of the topic's first consumer group.
+            if let Some(first_group) = setup.groups_of(topic).next() {
+                changed.extend(SettingValues::of_group(setup, first_group).all_changed(&[Setting::MAX_POLL_RECORDS]));
+            }
+            changed.iter().for_each(|(name, value)| lines.set(name, value));
+            lines.into_file(format!("share-consumer-{name}"))
+        })
 }

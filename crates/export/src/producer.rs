@@ -51,7 +51,9 @@ pub fn has_producers(setup: &Setup, topic: TopicIndex) -> bool {
     let is_silent = SettingValues::of_topic(setup, topic).get(Setting::RATE) == "0"
         && topic_setup.workload.rate.bursts.is_empty()
         && topic_setup.workload.listed.is_empty();
-    topic_setup.producers > 0 && !(is_silent && output_topics.any(|name| name == topic_setup.name))
+    topic_setup.producers > 0
+        && !topic_setup.is_deleted
+        && !(is_silent && output_topics.any(|name| name == topic_setup.name))
 }
 
 /// Generates the config of the standalone producers of `topic`.

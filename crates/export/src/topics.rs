@@ -64,7 +64,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
     ));
     lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
 
-    for (index, topic) in setup.indexed_topics() {
+    for (index, topic) in setup.indexed_topics().filter(|(_, topic)| !topic.is_deleted) {
         let configs = topic_configs(setup, index);
         let assignment = topic.assignment.replicas(
             topic.partitions,
@@ -83,6 +83,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
     }
     setup
         .group_indexes()
+        .filter(|group| !setup.reads_only_deleted_topics(*group))
         .for_each(|group| side_topics(&mut lines, setup, group));
     share_groups(&mut lines, setup);
 

@@ -2,7 +2,7 @@
 
 use crate::lines::CommentedFile;
 use partitura_engine::base::{GroupIndex, TopicIndex};
-use partitura_engine::setup::{Scope, Setting, SettingKind, Setup};
+use partitura_engine::setup::{Scope, ScopedSetting, Setting, SettingKind, Setup};
 use std::cell::RefCell;
 
 /// The setting values of one topic, one group or the cluster. Tracks which settings were read, so that the others can
@@ -47,10 +47,15 @@ impl<'a> SettingValues<'a> {
         }
     }
 
-    /// The value of a setting in this scope; `None` if it is the default.
+    /// The value of a setting in this scope; `None` if it is the default, or has no effect.
     pub(crate) fn changed(&self, setting: &'static Setting) -> Option<String> {
         let value = self.get(setting);
-        (value != setting.default()).then_some(value)
+        (value != setting.default() && self.has_effect(setting)).then_some(value)
+    }
+
+    fn has_effect(&self, setting: &'static Setting) -> bool {
+        let of = self.index.map(|index| self.setup.names(self.scope)[index].to_owned());
+        ScopedSetting { setting, of }.check_effect(self.setup).is_ok()
     }
 
     /// Returns the name and value of each of `settings` that differs from its default.
@@ -76,7 +81,7 @@ impl<'a> SettingValues<'a> {
         };
         let rest = Setting::all().filter(is_left).filter_map(|setting| {
             let value = setting.read_of(self.index, self.setup);
-            (value != setting.default()).then(|| format!("{}={value}", setting.name))
+            (value != setting.default() && self.has_effect(setting)).then(|| format!("{}={value}", setting.name))
         });
         let rest: Vec<String> = rest.collect();
         if !rest.is_empty() {

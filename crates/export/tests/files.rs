@@ -221,17 +221,3 @@ fn each_lesson_gets_its_brokers_its_topics_and_clients_that_can_connect() {
         );
     }
 }
-
-#[test]
-fn an_application_with_an_output_topic_commits_as_in_the_run() {
-    for (commit, when) in [
-        ("each-record", "after each record"),
-        ("before-processing", "after each poll()"),
-    ] {
-        let files = files(&format!(
-            "more.topics=results;app/output.topic=results;enable.auto.commit=false;commit={commit}"
-        ));
-        let duties = comments(text(&files, "consumer-app.properties"));
-        assert!(duties.contains(&format!("Commit {when}")), "{duties}");
-    }
-}

@@ -75,7 +75,7 @@ pub fn compact_down(n: u64) -> String {
 }
 
 /// Rounds a measurement to at most two significant digits, so that it does not flicker from frame to frame: `0.5`, `3`,
-/// `83`, `6 000`.
+/// `83`, `6 000`. A value close to the middle between two such numbers, as `125` is, keeps that middle.
 #[must_use]
 pub fn two_digits_rounded(value: f64) -> String {
     if 0.05 < value && value < 0.95 {
@@ -84,6 +84,10 @@ pub fn two_digits_rounded(value: f64) -> String {
     let whole = value.round() as u64;
     // The unit is the place value of the second digit. Zero has no logarithm, and counts as one digit.
     let unit = 10_u64.pow(whole.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    let middle = (whole / unit * unit).saturating_add(unit / 2);
+    if unit > 1 && whole.abs_diff(middle) <= unit / 10 {
+        return grouped(middle);
+    }
     grouped(whole.saturating_add(unit / 2) / unit * unit)
 }
 
@@ -134,10 +138,10 @@ mod tests {
 
     #[test]
     fn a_measured_number_has_two_digits() {
-        let values = [0.0, 0.04, 0.52, 0.96, 83.4, 994.0, 5_961.0];
+        let values = [0.0, 0.04, 0.52, 0.96, 83.4, 124.0, 126.0, 993.0, 5_961.0];
         assert_eq!(
             values.map(two_digits_rounded),
-            ["0", "0", "0.5", "1", "83", "990", "6\u{202f}000"]
+            ["0", "0", "0.5", "1", "83", "125", "125", "990", "6\u{202f}000"]
         );
     }
 }

@@ -7,6 +7,7 @@ use super::retry_backoff::retry_waits;
 use partitura_engine::apps::application::{CallName, FailurePolicy};
 use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, TopicIndex};
 use partitura_engine::observe::PartitionView;
+use partitura_engine::setup::Commit;
 use partitura_engine::setup::{GroupSetup, Scope, Setting};
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::challenge::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
@@ -133,7 +134,7 @@ impl FaultTargets {
 /// Returns how much to extend a stall so that it spans an auto-commit. `None` without auto-commit or without several
 /// workers, because only with workers does a consumer poll, and so commit, while its records hang.
 fn longer_stall_us(group: &GroupSetup) -> Option<Micros> {
-    let commits_meanwhile = group.application.workers > 1 && group.consumer.auto_commit;
+    let commits_meanwhile = group.application.workers > 1 && group.commit() == Commit::Auto;
     commits_meanwhile.then(|| group.consumer.auto_commit_interval_us.min(MAX_STALL_US))
 }
 

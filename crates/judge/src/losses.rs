@@ -10,6 +10,7 @@ use partitura_board::{PartId, PartKind};
 use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Metric;
+use partitura_engine::setup::Commit;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 use partitura_format::{counted, time_exact};
@@ -229,7 +230,7 @@ fn of_reading(path: &DeliveryPath, focus: Focus, end: &RunningTest) -> Option<Ca
         )))
     } else if setup.commits_before_processing() && end.has_restarted(focus.group) {
         Some(Hint::CommitAfter.because(format!("{group} commits before the work, and has crashed in it")))
-    } else if setup.application.workers > 1 && setup.consumer.auto_commit && end.has_restarted(focus.group) {
+    } else if setup.application.workers > 1 && setup.commit() == Commit::Auto && end.has_restarted(focus.group) {
         Some(Hint::CommitFinished.because(format!(
             "with enable.auto.commit, {group} has committed what its workers had not finished, and has crashed"
         )))

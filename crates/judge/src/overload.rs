@@ -7,6 +7,7 @@ use partitura_engine::apps::application::{CommitStrategy, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, GroupIndex, KeyId, Micros, Offset, TopicIndex};
 use partitura_engine::server::coordinator::is_internal_topic;
+use partitura_engine::setup::Commit;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
 use partitura_lesson::challenge::ChallengeDatabase;
@@ -30,8 +31,8 @@ pub(super) struct OverloadTracker {
     /// The highest rate of records per second, without internal topics, that a saturated broker has stored, with the
     /// cause to report.
     of_broker: Option<(u64, Cause)>,
-    /// The time of the first sample and each partition's log end offset at that time, by topic index.
-    first_ends: BTreeMap<TopicIndex, (Micros, Vec<u64>)>,
+    /// The time of the first sample and each partition's end at that time, by topic index.
+    first_ends: BTreeMap<TopicIndex, (Micros, Vec<Option<Offset>>)>,
     /// The time of the last sample, and the records that each broker had stored by then.
     stored: Option<(Micros, StoredRecords)>,
 }
@@ -45,7 +46,7 @@ impl OverloadTracker {
         let path = DeliveryPath::new(design, database, world);
         for &focus in &path.groups {
             let rates = self.rates_of(focus);
-            let backlogs = focus.view().partitions.into_iter().map(|row| row.unprocessed);
+            let backlogs = focus.progress().into_iter().map(|progress| progress.waiting);
             let work_us = backlogs.max().unwrap_or(0) * focus.group().record_us().max(1);
             match of_group(&path, focus, &rates) {
                 Some((true, cause)) => keep_worst(&mut self.of_group, work_us, cause),
@@ -71,19 +72,19 @@ impl OverloadTracker {
 
     /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
-        // A partition that has lost its leader still has its records.
-        let end = |index| {
-            focus
-                .leader_or_longest(index)
-                .map_or(0, |replica| replica.log().end().0)
-        };
         let now = focus.now();
-        let ends = (0..focus.topic().partitions).map(end);
-        let first = self.first_ends.entry(focus.topic);
-        let (first_us, first) = first.or_insert_with(|| (now, ends.clone().collect()));
+        let ends = Vec::from_iter(focus.progress().iter().map(|progress| progress.end));
+        let (first_us, first) = self
+            .first_ends
+            .entry(focus.topic)
+            .or_insert_with(|| (now, ends.clone()));
         let seconds = (now - *first_us).max(1) as f64 / 1e6;
-        let added = ends.zip(first.iter()).map(|(end, first)| end.saturating_sub(*first));
-        added.map(|records| records as f64 / seconds).collect()
+        let added = |(index, (first, end)): (u16, (&Option<Offset>, Option<Offset>))| {
+            let log = focus.log_of(focus.topic_id()?.partition_at(index))?;
+            Some(log.records_in(first.unwrap_or(log.start())..end?, focus.group().reads_committed()))
+        };
+        let added = (0..).zip(first.iter().zip(ends)).map(added);
+        added.map(|records| records.unwrap_or(0) as f64 / seconds).collect()
     }
 
     /// Returns the cause of the largest backlog of a group that was not overloaded, if there was one.
@@ -162,27 +163,27 @@ fn stored_records(world: &World) -> StoredRecords {
 /// are the records per second of each partition.
 fn of_group(path: &DeliveryPath, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let setup = focus.group();
-    let partitions = focus.view().partitions;
+    let partitions = focus.progress();
     let record_us = setup.record_us().max(1);
-    let fullest = partitions.iter().max_by_key(|partition| partition.unprocessed)?;
+    let fullest = partitions.iter().max_by_key(|partition| partition.waiting)?;
     // Slow brokers are no overload of the group. `look_at_brokers` reports them.
     let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
     // A few records are a backlog, too, if each takes long.
-    if bottleneck.is_none() && fullest.unprocessed * record_us < MIN_BACKLOG_US {
+    if bottleneck.is_none() && fullest.waiting * record_us < MIN_BACKLOG_US {
         return None;
     }
 
     // Without an overload, the cause is the backlog of the fullest partition.
-    let excess = excess(path, focus, fullest.index, rates);
+    let excess = excess(path, focus, fullest.partition, rates);
     let is_overloaded = excess.is_some();
     let (hint, cause) = excess.unwrap_or_else(|| {
-        let records = counted(fullest.unprocessed, &path.design.challenge.record);
+        let records = counted(fullest.waiting, &path.design.challenge.record);
         let each = time_exact(record_us);
         (
             Hint::MorePartitions,
             format!(
                 "P{} has {records} for one consumer, and each takes {each}",
-                fullest.index
+                fullest.partition
             ),
         )
     });
@@ -267,7 +268,6 @@ fn shared_by(path: &DeliveryPath, focus: Focus, partition: u16) -> String {
 /// Returns a hint and a clause about a design choice that makes a backlog worse, if there is one. `is_uneven` means
 /// that all consumers together would be fast enough.
 fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, String)> {
-    let application = &focus.group().application;
     let topic = focus.topic();
     let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
     if is_uneven && let Some(writer) = narrow_writer(design, focus.topic) {
@@ -280,7 +280,7 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
             Hint::Unstick,
             "; without a key, a producer stays with one partition until it has sent a full batch".to_owned(),
         ))
-    } else if application.commit == CommitStrategy::EachRecord && !application.stream.is_kafka_streams() {
+    } else if focus.group().commit() == Commit::Manual(CommitStrategy::EachRecord) {
         Some((
             Hint::CommitPerPoll,
             "; it also waits for a commit after each record".to_owned(),

@@ -161,9 +161,9 @@ fn is_about(event: &Event, target: &Target, focus: Focus) -> bool {
     let fact = &event.fact;
     let key = |key: &str| focus.dictionary().find_key(key);
     match target {
-        Target::Partition(wanted) => fact
-            .partition()
-            .is_some_and(|partition| partition.index == wanted.index(focus.partition_count(), &focus.topic().producer)),
+        Target::Partition(wanted) => fact.partition().is_some_and(|partition| {
+            partition.index == wanted.index(focus.key_routing().partitions, &focus.topic().producer)
+        }),
         Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
         Target::Producer(n) => [Some(event.node), fact.client()].contains(&Some(NodeId::Producer(*n))),
         Target::Consumer(n) => {

@@ -38,7 +38,7 @@ fn assert_commits_survive_failover(mut world: World) {
             .view()
             .partitions
             .iter()
-            .map(|one| one.committed)
+            .map(|one| one.progress.committed)
             .collect::<Vec<_>>()
     };
     let before = committed(&world);

@@ -24,6 +24,7 @@ impl Run {
         }
         for (topic, focus) in design.topics.iter_mut().zip(self.world().topics()) {
             topic.partitions = topic.partitions.max(focus.partition_count());
+            topic.is_deleted = focus.is_deleted();
         }
         design.brokers = design.brokers.max(self.world().cluster_brokers().count() as u8);
         // A challenge shortens some time settings. The design has Kafka's defaults for them.

@@ -119,7 +119,7 @@ impl Forecast {
                 let load = grown(&mut self.load.partitions, partition.index.into());
                 load.last_end = replicas.map(|replica| replica.log_end).max().unwrap_or(Offset::ZERO);
                 load.first_end.get_or_insert(load.last_end);
-                load.lag = load.lag.max(partition.unprocessed);
+                load.lag = load.lag.max(partition.progress.waiting);
                 // A replica that is down is left out. If none runs, none lags.
                 let shortest = running.map(|replica| replica.log_end).min().unwrap_or(load.last_end);
                 // The 1 is for the shortest replica's last record, which must stay visible, too.

@@ -11,7 +11,7 @@ use partitura_engine::trace::{Event, Fact, MarkKind};
 pub struct Bucket {
     /// Acknowledged records.
     pub records: u64,
-    /// The highest lag of the group.
+    /// The highest sample of the group's committed lag.
     pub lag: u64,
 }
 
@@ -35,6 +35,8 @@ pub struct History {
     halved: u32,
     buckets: Vec<Bucket>,
     lag: u64,
+    /// When the lag is sampled next.
+    lag_due_us: Micros,
     marks: Vec<Mark>,
 }
 
@@ -46,6 +48,14 @@ impl History {
     /// The maximum number of markers. Later ones are dropped, except that a symptom or a fault replaces a marker of a
     /// less important kind.
     pub const MAX_MARKS: usize = 200;
+
+    /// The time between two samples of the lag.
+    const LAG_INTERVAL_US: Micros = 250_000;
+
+    /// The time at which the next sample of the lag is due.
+    pub(crate) fn lag_due_us(&self) -> Micros {
+        self.lag_due_us
+    }
 
     /// The virtual time that one bucket covers. It doubles whenever the buckets are full.
     pub fn width_us(&self) -> Micros {
@@ -62,6 +72,7 @@ impl History {
         let marks = self.marks.clone();
         Self {
             marks,
+            lag_due_us: self.lag_due_us,
             ..Self::default()
         }
     }
@@ -81,6 +92,7 @@ impl History {
         let bucket = self.bucket(at_us);
         bucket.lag = bucket.lag.max(lag);
         self.lag = lag;
+        self.lag_due_us = (at_us / Self::LAG_INTERVAL_US + 1) * Self::LAG_INTERVAL_US;
     }
 
     /// Adds a mark, unless the last one is equal.

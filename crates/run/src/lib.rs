@@ -24,12 +24,10 @@ pub mod guess;
 pub mod handout;
 pub mod headline;
 pub mod heap;
-mod high_watermark;
 pub mod history;
 pub mod intent;
 pub mod journal;
 mod keyframes;
-pub mod lag;
 pub mod landmark;
 pub mod legs;
 pub mod link;
@@ -65,7 +63,8 @@ pub use record_name::RecordName;
 pub use side::{Side, Sides, TargetSides};
 
 use crate::why::{Labels, command_label};
-use partitura_engine::base::{GroupIndex, Micros, TopicIndex};
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{GroupIndex, Micros, OffsetSpan, TopicIndex};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Scenario;
@@ -206,7 +205,7 @@ impl Run {
         }
     }
 
-    /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
+    /// Advances the run by one slice, or up to the next action, keyframe or sample of the lag. Returns whether it is at `target`.
     fn run_slice(&mut self, target: Micros) -> bool {
         // A run that follows a server cannot go beyond the inputs that it has received.
         let target = target.min(self.horizon_us());
@@ -214,6 +213,8 @@ impl Run {
         let keyframe = later_keyframes.first();
         let stop = self.next_action().map_or(target, |at| at.min(target));
         let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
+        let lag_due_us = self.projections.history.lag_due_us().max(self.now());
+        let stop = stop.min(lag_due_us);
         let is_at_stop = self.world.run_some(stop, SLICE);
         // On reaching a keyframe, the run shares records with it, so that they are in memory only once. The counts of
         // executed actions (`done`) must match, because this run may not have executed those of that moment yet.
@@ -227,6 +228,11 @@ impl Run {
         self.absorb(false);
         if !is_at_stop {
             return false;
+        }
+        if stop == lag_due_us {
+            let lags = self.focus().committed_lags(ConsumerRole::Main);
+            let lag = lags.map(OffsetSpan::offsets).sum();
+            self.projections.history.lag(stop, lag);
         }
 
         // An action can make more inputs due, and another action may follow in the same microsecond.

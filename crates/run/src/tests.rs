@@ -202,7 +202,7 @@ fn the_account_of_a_run_agrees_with_its_counters() {
         projections.history.buckets().iter().map(|b| b.records).sum::<u64>(),
         writes.acknowledged
     );
-    let lag: u64 = run.focus().view().partitions.iter().map(|p| p.lag).sum();
+    let lag = partitura_engine::observe::Metric::LAG.read(run.focus(), None, None);
     assert_eq!(projections.history.buckets().last().map(|b| b.lag >= lag), Some(true));
     assert!(
         projections

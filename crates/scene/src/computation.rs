@@ -5,19 +5,21 @@ use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::observe::{ClusterView, LastSentView};
+use partitura_engine::observe::{ClusterView, KeyRouting, LastSentView};
 use partitura_engine::sim::Focus;
-use partitura_format::{grouped, shortened, signed};
+use partitura_format::{counted, grouped, shortened, signed, time_up};
 
 /// The maximum length of a displayed key, in characters. Longer keys are shortened.
 const MAX_LETTERS: usize = 24;
 
-/// Returns the partition count that keys are hashed with. New partitions count only once a producer has refreshed its
-/// metadata, which takes up to `metadata.max.age.ms`.
-pub(crate) fn known_partitions(view: &ClusterView) -> u16 {
-    let actual = view.partitions.len() as u16;
-    let known = view.producers.iter().filter_map(|producer| producer.known_partitions);
-    known.max().map_or(actual, |known| known.min(actual))
+/// Says that the producers do not know all partitions yet, and for how long. `None` if they do.
+#[must_use]
+pub fn stale_metadata(routing: KeyRouting) -> Option<String> {
+    let known = counted(routing.partitions.into(), "partition");
+    let wait = time_up(routing.stale_for_us?);
+    Some(format!(
+        "The producer still knows only {known}. It refreshes its metadata in {wait} (metadata.max.age.ms)."
+    ))
 }
 
 /// Returns the lines that explain the partition of the last record that any producer sent; empty before the first
@@ -40,7 +42,7 @@ pub(crate) fn lines(focus: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     let ignores_keys = class.is_built_in() && setup.partitioner_ignore_keys;
     let sent = Sent {
         last,
-        partitions: known_partitions(view).into(),
+        partitions: view.routing.partitions.into(),
         texts: focus.dictionary(),
     };
 

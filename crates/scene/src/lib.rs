@@ -6,7 +6,7 @@
 mod alerts;
 pub mod choices;
 pub mod compare;
-mod computation;
+pub mod computation;
 pub mod design_picture;
 pub mod destination;
 pub mod details;

@@ -1,6 +1,7 @@
 //! Test helpers that open runs and lessons at a given virtual time.
 
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, Offset};
+use partitura_engine::observe::{DrainTime, PartitionProgress, Rates};
 use partitura_lesson::{Scenario, Step};
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
@@ -72,4 +73,29 @@ fn arrive(playback: &mut Playback) {
 pub(crate) fn moments_of(step: &Step, count: u64) -> impl Iterator<Item = Micros> {
     let length = (step.until_us() - step.at_us).saturating_sub(2);
     (0..count).map(move |moment| step.at_us + 1 + length * moment / (count - 1))
+}
+
+/// The progress of a group that is `lag` records behind, with 90 records a second in and 60 out.
+pub(crate) fn progress(partition: u16, lag: u64, drain: DrainTime) -> PartitionProgress {
+    PartitionProgress {
+        partition,
+        has_leader: true,
+        end: Some(Offset(lag)),
+        committed: Some(Offset::ZERO),
+        position: Some(Offset::ZERO),
+        next: Some(Offset::ZERO),
+        begun: Vec::new(),
+        owner: None,
+        unowned_us: 0,
+        committed_lag: Some(Offset(lag).since(Offset::ZERO)),
+        lag_us: None,
+        waiting: lag,
+        has_deleted_ahead: false,
+        rates: Rates {
+            in_per_s: 90.0,
+            out_per_s: 60.0,
+            ..Rates::default()
+        },
+        drain,
+    }
 }

@@ -19,7 +19,7 @@ pub(crate) fn stored_per_s(partition: &PartitionView) -> f64 {
     if partition.unavailable_since_us.is_some() {
         0.0
     } else {
-        partition.in_per_s.into()
+        partition.sent_per_s.into()
     }
 }
 
@@ -35,9 +35,9 @@ pub(crate) fn record_flow(run: &Run, party: Party, partition: PartitionId) -> Op
 
 /// Returns the share of its time that the consumer `number` of `group` spends processing, from 0 to 1. `None` if
 /// processing takes no time. Every view shows this value.
-pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
-    // A backlog is long if it has more than this many records, and its oldest one has waited for this long.
-    const LONG_BACKLOG: u64 = 9;
+pub(crate) fn utilization(group: Focus, number: u8) -> Option<f64> {
+    // A backlog is long if it has this many records, and takes longer than this.
+    const LONG_BACKLOG: u64 = 10;
     const LONG_BACKLOG_US: u64 = 400_000;
     let world = group.world();
     let app = world.consumer_app(number)?;
@@ -47,39 +47,22 @@ pub(crate) fn utilization(run: &Run, group: Focus, number: u8) -> Option<f64> {
     }
     let workers = app.config().application.workers;
 
-    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
-    let is_behind = |partition: PartitionId, next: Offset| {
-        let log = world.log_of(partition).filter(|log| log.end() > next + LONG_BACKLOG);
-        let entry = log.and_then(|log| log.entries_from(next).next());
-        let sent_us = entry.and_then(|entry| entry.record_at(next).map(|(index, _)| entry.batch.sent_us(index)));
-        sent_us.is_some_and(|sent_us| sent_us + LONG_BACKLOG_US < world.now())
-    };
-    let owned = || app.consumer().owned();
+    let progress = group.progress_of_consumer(number);
     // A new owner knows no high watermark until its first fetch is answered. Until then it is idle, and the partition's
     // rate is that of the former owner.
-    let fetched = owned().filter(|own| own.high_watermark > 0);
-    let per_s: f64 = fetched.map(|own| rate_out(run, group, own.partition)).sum();
+    let with_owned = progress.iter().zip(app.consumer().owned());
+    let fetched = with_owned.filter(|(_, owned)| owned.high_watermark > Offset::ZERO);
+    let per_s: f64 = fetched.map(|(progress, _)| progress.rates.out_per_s).sum();
     // A commit usually takes milliseconds. Without a coordinator it can take a minute, in which nothing is processed.
     let is_stuck = app.consumer().is_committing() && per_s == 0.0;
     // `is_busy` means outside `poll()`. It counts only for a consumer without a pool of workers.
     let is_working = workers <= 1 && app.consumer().is_busy() && !is_stuck;
-    if is_working && owned().any(|own| own.has_position && is_behind(own.partition, own.processed)) {
+    // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
+    let waiting: u64 = progress.iter().map(|progress| progress.waiting).sum();
+    if is_working && waiting >= LONG_BACKLOG && waiting * processing_us > LONG_BACKLOG_US {
         return Some(1.0);
     }
     Some((per_s * processing_us as f64 / 1e6 / f64::from(workers)).min(1.0))
-}
-
-/// Returns the records of a partition that the group processes in a second: the rate out that the views and the headline
-/// show. The engine has no such rate for a retry topic, so that one is measured here.
-fn rate_out(run: &Run, group: Focus, partition: PartitionId) -> f64 {
-    let world = group.world();
-    match world.topics().find(|topic| topic.topic_id() == Some(partition.topic)) {
-        Some(topic) => world
-            .on(topic.topic, group.group)
-            .reads()
-            .out_rate(partition.index, world.now()),
-        None => record_flow(run, Party::Group(group.group), partition).map_or(0.0, |flow| flow.per_s(run.now())),
-    }
 }
 
 #[cfg(test)]
@@ -93,7 +76,7 @@ mod tests {
             let playback = open("consumer-dies", at_us);
             let run = playback.run();
             assert_eq!(run.focus().view().consumers[1].owned.len(), 1);
-            utilization(run, run.focus(), 2)
+            utilization(run.focus(), 2)
         });
         assert_eq!(shares, [Some(0.0), Some(1.0)]);
     }
@@ -103,7 +86,7 @@ mod tests {
         let hot_key = "empty-cluster;rate=220;processing.ms=8;keys=hot:80";
         let busy = |actions: &str| {
             let playback = open(&format!("{hot_key}{actions}"), 30_000_000);
-            utilization(playback.run(), playback.run().focus(), 2)
+            utilization(playback.run().focus(), 2)
         };
         assert_eq!(busy(""), Some(1.0));
         assert_eq!(busy(";@12=crash:b2;@13=crash:b3"), Some(0.0));

@@ -3,11 +3,10 @@
 use crate::failover::hold_back_new_leaders;
 use crate::marks::{Highlights, after_a_change, before_the_answer, resolve_highlights};
 use crate::palette::Palette;
-use crate::process::ProcessStatus;
 use crate::symptom_marks::intended_symptom_ink;
 use partitura_draw::Ink;
 use partitura_engine::base::{GroupIndex, KeyId, Micros, ShortMap, TopicIndex};
-use partitura_engine::observe::{ClusterView, Drain};
+use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::playback::Playback;
@@ -26,8 +25,6 @@ pub struct ShownRun {
     pub symptoms: Rc<Symptoms>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
-    /// The expected time until each partition's lag is drained, as far as it is known.
-    pub drains: Rc<[Drain]>,
     /// The elements that the current lesson step highlights.
     pub pointed: Rc<Highlights>,
     /// The symptoms that the lesson currently treats as intended. No view draws them in red.
@@ -113,7 +110,6 @@ impl ShownRun {
             palette,
             made_for,
             symptoms: kept_or_new(&before.symptoms, symptoms),
-            drains: focus.drain().into(),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
             intended,
@@ -170,20 +166,8 @@ fn show_group(view: &mut ClusterView, group: &str) {
         .iter()
         .find(|shown| shown.id == group && *group != view.group.id);
     if let Some(shown) = wanted.cloned() {
-        for row in &mut view.partitions {
-            let Some(of_group) = shown.partitions.iter().find(|part| part.partition == row.index) else {
-                continue;
-            };
-            let owner = view
-                .consumers
-                .iter()
-                .find(|consumer| Some(consumer.node.number()) == of_group.owner && *consumer.group == *shown.id);
-            // A consumer that is gone has no position any more.
-            let owned = owner.filter(|consumer| !ProcessStatus::from_consumer(consumer).is_gone());
-            let owned = owned.and_then(|consumer| consumer.owned.iter().find(|owned| owned.partition == row.index));
-            row.committed = of_group.committed;
-            row.position = owned.map(|owned| owned.processed);
-            row.lag = of_group.lag;
+        for (row, progress) in view.partitions.iter_mut().zip(&shown.partitions) {
+            row.progress = progress.clone();
         }
         view.group = shown;
     }

@@ -46,24 +46,27 @@ impl TopicBar {
     pub fn new(run: &Run, shown_run: &ShownRun) -> Self {
         let shown = run.focus();
         let names = run.world().setup().names(Scope::Topic);
-        let entries = shown.topics().map(|topic| {
-            let is_shown = topic.topic == shown.topic;
-            // `shown` also has the selected group, whose symptoms count for the shown topic.
-            let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
-            let name = &topic.topic().name;
-            let short = shortened_among(name, &names, LABEL);
-            // `short` keeps the part of a long name that tells it from the others. If that is its start, the full name
-            // will do, because the button cuts it off by itself.
-            let is_cut_at_end = short == shortened(name, LABEL);
-            TopicEntry {
-                name: name.clone(),
-                label: if is_cut_at_end { name.clone() } else { short },
-                is_internal: topic.framework().is_some(),
-                is_shown,
-                mark: SymptomMark::from_topic(&symptoms),
-                size: counted(topic.partition_count().into(), "partition"),
-            }
-        });
+        let entries = shown
+            .topics()
+            .filter(|topic| topic.topic == shown.topic || !topic.is_deleted())
+            .map(|topic| {
+                let is_shown = topic.topic == shown.topic;
+                // `shown` also has the selected group, whose symptoms count for the shown topic.
+                let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
+                let name = &topic.topic().name;
+                let short = shortened_among(name, &names, LABEL);
+                // `short` keeps the part of a long name that tells it from the others. If that is its start, the full name
+                // will do, because the button cuts it off by itself.
+                let is_cut_at_end = short == shortened(name, LABEL);
+                TopicEntry {
+                    name: name.clone(),
+                    label: if is_cut_at_end { name.clone() } else { short },
+                    is_internal: topic.framework().is_some(),
+                    is_shown,
+                    mark: SymptomMark::from_topic(&symptoms),
+                    size: counted(topic.partition_count().into(), "partition"),
+                }
+            });
         Self::from_entries(entries.collect())
     }
 

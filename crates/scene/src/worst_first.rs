@@ -23,7 +23,7 @@ impl PartitionHealth {
 
 /// Returns the sort key of a partition: the worst symptom first, then the highest lag, then the most records sent.
 pub(crate) fn rank(partition: &PartitionView, symptoms: &Symptoms) -> impl Ord + use<> {
-    let sizes = (lag_step(partition.unprocessed), step(partition.sent));
+    let sizes = (lag_step(partition.progress.waiting), step(partition.sent));
     (PartitionHealth::new(partition, symptoms), Reverse(sizes))
 }
 

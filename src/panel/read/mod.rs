@@ -7,7 +7,7 @@ use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, use_run};
 use lag::lag_table;
 use partitura_engine::base::KeyId;
-use partitura_engine::observe::Drain;
+use partitura_engine::observe::PartitionProgress;
 use partitura_scene::destination::Destination;
 use partitura_scene::panel::read::{ReadRow, read_rows, subjects};
 use std::rc::Rc;
@@ -41,7 +41,7 @@ pub(super) fn ReadPanel() -> Html {
         is_group_of_real_clients: run.focus().is_group_of_real_clients(),
         has_only_share_groups: run.focus().has_only_share_groups(),
         rows: read_rows(run, &shown.palette, about),
-        drains: shown.drains.iter().copied().collect(),
+        progress: shown.own_view(run).group.partitions.clone(),
         processed: run.projections().reading.processed(),
         late: run.projections().reading.late(),
         subjects: subjects(run, &shown.palette, about),
@@ -60,7 +60,7 @@ struct ReadPanelModel {
     /// The last records in processing order.
     rows: Rc<[ReadRow]>,
     /// The lag of each partition and its trend.
-    drains: Rc<[Drain]>,
+    progress: Vec<PartitionProgress>,
     /// Total number of processed records.
     processed: u64,
     /// The number of records processed out of order.
@@ -91,7 +91,7 @@ fn view(shown: &ReadPanelModel) -> Html {
                 <MetricDisplay name="Read" value={shown.processed} mono=true value_id="read-count" />
                 <MetricDisplay name="Out of order" value={shown.late} mono=true warns={shown.late > 0} value_id="late-count" />
             </dl>
-            { lag_table(&shown.drains) }
+            { lag_table(&shown.progress) }
             { key_filter(shown) }
             if shown.rows.is_empty() {
                 <p class="empty">{ "No records read yet. Press Play." }</p>

@@ -28,7 +28,7 @@ use partitura_scene::panel::setting_search;
 use partitura_scene::panel::setting_sections::{self as sections, Below};
 use partitura_scene::panel::settings::{Values, notes};
 use row::{SettingRow, sides};
-use send::SendForm;
+use send::SendOfRun;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
@@ -319,11 +319,10 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
             }
         }
         Below::SendForm => {
-            let partitions = now(Setting::PARTITIONS).parse().unwrap_or(1);
             // The form can predict the partition only if the producer hashes keys as Kafka's Java client does.
             let hashes =
                 now(Setting::PARTITIONER_CLASS) == "default" && now(Setting::PARTITIONER_IGNORE_KEYS) != "true";
-            html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
+            html! { <SendOfRun {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
         }
         Below::Topics => html! { <OpenBoardButton /> },
         Below::Seed => seed(props),

@@ -1,16 +1,36 @@
 //! The form that sends one record, and shows the partition of its key.
 
+use crate::context::{Pace, use_run};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::sim::Command;
 use partitura_format::{grouped, signed};
+use partitura_scene::computation::stale_metadata;
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
+
+/// Properties of the `SendOfRun` component.
+#[derive(PartialEq, Properties)]
+pub struct SendOfRunProps {
+    /// Whether the producers hash keys as Kafka's Java client does.
+    pub hashes: bool,
+    /// Called with the command that sends the record.
+    pub on_act: Callback<Command>,
+}
+
+/// The form for the run in the panel. It follows the producer's metadata, which changes without any setting.
+#[partitura_component::component]
+pub fn SendOfRun(SendOfRunProps { hashes, on_act }: &SendOfRunProps) -> Html {
+    let routing = use_run(Pace::Panel).read().panel_run().focus().key_routing();
+    html! { <SendForm partitions={routing.partitions} stale={stale_metadata(routing)} {hashes} {on_act} /> }
+}
 
 /// Properties of the `SendForm` component.
 #[derive(PartialEq, Properties)]
 pub struct SendProps {
-    /// Number of partitions of the topic.
+    /// The number of partitions that the producer knows.
     pub partitions: u16,
+    /// The sentence that says so, if the topic has more.
+    pub stale: Option<String>,
     /// Whether the producers hash keys as Kafka's Java client does.
     pub hashes: bool,
     /// Called with the command that sends the record.
@@ -115,6 +135,7 @@ impl Component for SendForm {
                     </label>
                 </div>
                 <p class="computed mono" data-testid="send-computed">{ self.computation(ctx.props()) }</p>
+                if let Some(stale) = &ctx.props().stale { <p class="field-problem" data-testid="send-stale">{ stale }</p> }
                 if let Some(problem) = &problem { <p class="field-problem" role="alert">{ problem.clone() }</p> }
                 <div class="form-foot">
                     { self.partitions(ctx) }

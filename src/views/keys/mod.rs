@@ -16,6 +16,7 @@ use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run, Side};
+use partitura_scene::computation::stale_metadata;
 use partitura_scene::views::keys::run_load::{RunLoad, RunLoadKey};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -32,7 +33,7 @@ pub fn KeysView() -> Html {
     let mut cached_load = cached_load.borrow_mut();
     if is_open {
         let shown = context.shown(Side::Left);
-        let partitions = shown.view.partitions.len() as u32;
+        let partitions = shown.view.routing.partitions.into();
         let made_for = RunLoadKey::from_run(page.playback.run(), page.playback.run_number(), partitions);
         if cached_load.as_ref().is_none_or(|load| load.cache_key != made_for) {
             *cached_load = Some(Rc::new(RunLoad::new(&shown.palette, made_for)));
@@ -50,7 +51,12 @@ pub fn KeysView() -> Html {
         page.execute(intent);
         page.play();
     });
+    let stale = is_open
+        .then(|| stale_metadata(context.shown(Side::Left).view.routing))
+        .flatten();
     html! {
+        <>
+        if let Some(stale) = stale { <p class="field-problem" data-testid="stale-metadata">{ stale }</p> }
         <Explorer
             open={is_open}
             typed={page.layout.key.clone().unwrap_or_else(|| (hottest(&load), KeyEncoding::Text))}
@@ -59,6 +65,7 @@ pub fn KeysView() -> Html {
             {on_play}
             on_use={context.on_change(|page, settings: Vec<_>| play_load(page, &settings))}
         />
+        </>
     }
 }
 

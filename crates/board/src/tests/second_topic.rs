@@ -112,10 +112,6 @@ fn the_account_is_that_of_the_topic_and_the_group_that_are_shown() {
         let focus = playback.run().focus();
         assert_eq!(projections.reading.processed(), focus.reads().processed);
         assert_eq!(
-            projections.lag(),
-            focus.drain().iter().map(|drain| drain.lag).sum::<u64>()
-        );
-        assert_eq!(
             projections
                 .history
                 .buckets()

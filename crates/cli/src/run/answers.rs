@@ -271,7 +271,7 @@ fn waits(waits: &Waits, of_group: &str) -> [SummaryLine; 4] {
         .map(|partition| format!("partition {partition}"));
     let growing = waits.growing.first().map(|lag| {
         let partition = lag.partition;
-        let arriving = lag.in_per_s;
+        let arriving = &lag.in_per_s;
         let done = &lag.out_per_s;
         format!("partition {partition} gets {arriving} a second, and {done} are processed")
     });

@@ -4,7 +4,7 @@
 use super::outcome::{Outcome, Unwritable};
 use super::played::Run;
 use super::questions::Question;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, OffsetSpan};
 use partitura_engine::observe::{Metric, Readings};
 use partitura_engine::setup::notes_with_actions;
 use partitura_engine::sim::{Focus, World};
@@ -52,7 +52,7 @@ pub(crate) struct Topic {
     pub(super) consumed: u64,
     /// Processed records that came after a later record about the same subject.
     pub(super) out_of_order: u64,
-    /// Records between the committed offsets and the high watermarks.
+    /// Offsets between the committed offsets and the high watermarks.
     pub(super) lag: u64,
     /// The number of records that applications have written to the topic. Like `stored`, it is not serialized, because
     /// the JSON has a metric of the same name.
@@ -78,13 +78,12 @@ pub(super) struct Partition {
     pub(super) leader: Option<u32>,
     pub(super) records: u64,
     pub(super) share_permille: u64,
-    /// Whether a running leader has reported `log_end` and `high_watermark`. If not, both are 0 in JSON.
-    #[serde(skip)]
-    pub(super) has_offsets: bool,
-    pub(super) log_end: u64,
-    pub(super) high_watermark: u64,
+    /// The two offsets of the leader; `None` unless one runs.
+    pub(super) log_end: Option<u64>,
+    pub(super) high_watermark: Option<u64>,
     pub(super) consumed: u64,
-    pub(super) lag: u64,
+    /// `None` if no broker has the log.
+    pub(super) lag: Option<u64>,
     pub(super) lost: u64,
     pub(super) stored_twice: u64,
     /// Records sent to this partition that were refused.
@@ -127,18 +126,18 @@ impl Topic {
         let origin = focus.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {
-            let has_offsets = readings.has_leader(row.index);
+            let [log_end, high_watermark] =
+                [Metric::LOG_END, Metric::HIGH_WATERMARK].map(|metric| readings.get(metric, Some(row.index), None));
             let mut read = |metric| readings.value(metric, Some(row.index));
             Partition {
                 partition: row.index,
                 leader: row.leader.map(|broker| focus.setup().broker_ids.of(broker)),
                 records: read(Metric::SENT) + read(Metric::WRITTEN_BY_APPLICATIONS),
                 share_permille: read(Metric::SHARE),
-                has_offsets,
-                log_end: read(Metric::LOG_END),
-                high_watermark: read(Metric::HIGH_WATERMARK),
+                log_end,
+                high_watermark,
                 consumed: read(Metric::PROCESSED),
-                lag: read(Metric::LAG),
+                lag: row.progress.committed_lag.map(OffsetSpan::offsets),
                 lost: read(Metric::LOST),
                 stored_twice: read(Metric::DUPLICATED),
                 refused: read(Metric::REFUSED),

@@ -112,8 +112,11 @@ fn sums(summary: &Topic) -> String {
 
     let written = summary.written_by_applications;
     // `stored` counts the log of a crashed leader until it is replaced, but that leader reports no log end.
-    let are_ends_known = summary.partitions.iter().all(|p| p.has_offsets || p.leader.is_none());
-    let offsets: u64 = summary.partitions.iter().map(|p| p.log_end).sum();
+    let are_ends_known = summary
+        .partitions
+        .iter()
+        .all(|p| p.log_end.is_some() || p.leader.is_none());
+    let offsets: u64 = summary.partitions.iter().filter_map(|p| p.log_end).sum();
     // Some offsets hold no record, as after retention or compaction.
     let is_shortened = are_ends_known && offsets != summary.stored;
     // These explain why fewer or more records are consumed than acknowledged.
@@ -180,8 +183,8 @@ fn partitions(summary: &Topic) -> String {
     let rows = summary.partitions.iter().map(|p| {
         let leader = p.leader.map_or("none".to_owned(), |broker| format!("b{broker}"));
         let share = percent_exact(p.share_permille);
-        let offsets = [p.log_end, p.high_watermark].map(|n| if p.has_offsets { n.to_string() } else { "–".to_owned() });
-        let counts = offsets.into_iter().chain([p.consumed, p.lag].map(|n| n.to_string()));
+        let counts = [p.log_end, p.high_watermark, Some(p.consumed), p.lag]
+            .map(|n| n.map_or("–".to_owned(), |n| n.to_string()));
         let mut row = vec![p.partition.to_string(), leader, p.records.to_string(), share];
         row.extend(counts);
         // Drops `consumed` and `lag` if the head lacks them.

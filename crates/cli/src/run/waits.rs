@@ -2,7 +2,8 @@
 //! field.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Drain, GroupWaits, WaitingPlace};
+use partitura_engine::observe::{GroupWaits, Rates, WaitingPlace};
+use partitura_format::round_to_digits;
 use serde::Serialize;
 use serde_json::Number;
 
@@ -25,24 +26,19 @@ pub(super) struct Waits {
 #[derive(Debug, Serialize)]
 pub(super) struct GrowingLag {
     pub(super) partition: u16,
-    pub(super) in_per_s: u32,
-    /// A whole number, unless it is below 1.
+    pub(super) in_per_s: Number,
     pub(super) out_per_s: Number,
 }
 
 impl From<GroupWaits> for Waits {
     /// Flattens the waits of a group for the report. The partition whose lag grows fastest comes first.
     fn from(mut waits: GroupWaits) -> Self {
-        let growth = |drain: &Drain| f64::from(drain.in_per_s) - drain.out_per_s;
+        let growth = |(_, rates): &(u16, Rates)| rates.in_per_s - rates.out_per_s;
         waits.growing.sort_by(|a, b| growth(b).total_cmp(&growth(a)));
-        let growing = |drain: &Drain| GrowingLag {
-            partition: drain.partition,
-            in_per_s: drain.in_per_s,
-            // A whole number is written without `.0`.
-            out_per_s: match Number::from_f64(drain.out_per_s) {
-                Some(fraction) if drain.out_per_s.fract() > 0.0 => fraction,
-                _ => (drain.out_per_s as u64).into(),
-            },
+        let growing = |&(partition, rates): &(u16, Rates)| GrowingLag {
+            partition,
+            in_per_s: rate(rates.in_per_s),
+            out_per_s: rate(rates.out_per_s),
         };
         // If the record with the longest wait is still waiting, these are its partition and where it waits.
         let (still_waits_in, place) = waits.still_waits.unzip();
@@ -60,5 +56,13 @@ impl From<GroupWaits> for Waits {
             rebalances: waits.rebalances,
             growing: waits.growing.iter().map(growing).collect(),
         }
+    }
+}
+
+/// Rounds a rate to a whole number, which is written without `.0`. One below 1 keeps two digits.
+fn rate(per_s: f64) -> Number {
+    match Number::from_f64(round_to_digits(per_s, 2)) {
+        Some(fraction) if per_s > 0.0 && per_s < 1.0 => fraction,
+        _ => (per_s.round() as u64).into(),
     }
 }

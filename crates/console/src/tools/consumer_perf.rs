@@ -105,6 +105,7 @@ fn run(call: &mut Call) -> Outcome {
         },
     );
     fields.set("max.messages", &wanted);
+    fields.set("whole.polls", &true);
     if !call.options.has("hide-header") {
         call.out(HEADER);
     }

@@ -130,7 +130,7 @@ pub(super) fn group(setup: &Setup, index: GroupIndex, files: &[DesignFile]) -> G
         // The producer with which the application writes retries and dead letters.
         producer_properties: properties(files, "producer-in", group.name()),
         processing_us: application.processing_us,
-        commit: if group.consumer.auto_commit {
+        commit: if group.commit() == partitura_engine::setup::Commit::Auto {
             "auto".to_owned()
         } else {
             Setting::COMMIT.read_of(Some(index.0), setup)

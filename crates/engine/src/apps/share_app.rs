@@ -122,7 +122,7 @@ impl ShareApp {
                 });
                 let now = ctx.now();
                 if let Some(counters) = ctx.share_counters(record.partition) {
-                    counters.add_success(self.group_number, record.partition.index, record.sent_us, now);
+                    counters.add_wait(self.group_number, record.sent_us, now);
                 }
                 self.consumer.settle(record, AcknowledgeType::Accept);
             }

@@ -1,7 +1,7 @@
 //! The texts of keys and values. Each is stored once, so that a record carries two small numbers instead of strings.
 
-use crate::base::grown;
 use crate::base::murmur2::murmur2;
+use crate::base::{ShortMap, grown};
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
@@ -36,6 +36,11 @@ impl ValueId {
     /// The null value, which is not the same as an empty one. Its text is `null`.
     pub const NULL: Self = Self(NonZeroU32::MAX);
 
+    /// Whether the value is null. A null value with headers has an id of its own, in the upper half of the range.
+    pub fn is_null(self) -> bool {
+        self.0.get() > u32::MAX / 2
+    }
+
     pub(crate) fn from_index(index: u32) -> Option<Self> {
         NonZeroU32::MIN.checked_add(index).map(Self)
     }
@@ -61,8 +66,8 @@ pub struct Dictionary {
     key_texts: Vec<Arc<str>>,
     values: Vec<Arc<str>>,
     by_key: BTreeMap<Arc<str>, KeyId>,
-    /// The headers of records that a user typed, sorted by value id. A record itself has no field for headers.
-    headers: Vec<(ValueId, Arc<str>)>,
+    /// The headers of records that a user typed. A record itself has no field for headers.
+    headers: ShortMap<ValueId, Arc<str>>,
     /// For each salted or compound key, by its index: the subject that it is derived from.
     spread: Vec<Option<KeyId>>,
     /// For each subject like `ad-1 via billing`, by its index: the subject without that source (`ad-1`).
@@ -144,26 +149,26 @@ impl Dictionary {
 
     /// Adds a value. Returns `None` at the limit.
     pub fn value(&mut self, text: &str) -> Option<ValueId> {
-        if text == "null" {
-            return Some(ValueId::NULL);
-        }
-        self.value_with_headers(text, None)
+        self.value_with_headers((text != "null").then_some(text), None)
     }
 
-    /// Adds a value that is never null, whatever its text is. Returns `None` at the limit.
-    pub(crate) fn value_with_headers(&mut self, text: &str, headers: Option<&str>) -> Option<ValueId> {
-        let id = ValueId(next_id(self.values.len())?);
-        self.values.push(text.into());
+    /// Adds a value, which is null only without a text. Returns `None` at the limit.
+    pub(crate) fn value_with_headers(&mut self, text: Option<&str>, headers: Option<&str>) -> Option<ValueId> {
+        let id = match (text, headers) {
+            (None, None) => return Some(ValueId::NULL),
+            (None, Some(_)) => ValueId(NonZeroU32::new(u32::MAX - next_id(self.headers.len())?.get())?),
+            (Some(_), _) => ValueId(next_id(self.values.len())?),
+        };
+        self.values.extend(text.map(Arc::from));
         if let Some(headers) = headers {
-            self.headers.push((id, headers.into()));
+            self.headers.insert(id, headers.into());
         }
         Some(id)
     }
 
     /// Returns the headers of the record with this value, one `name:value` per line, or `None` if it has none.
     pub fn headers(&self, id: ValueId) -> Option<&str> {
-        let index = self.headers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
-        Some(&self.headers[index].1)
+        self.headers.get(&id).map(|headers| &**headers)
     }
 
     /// The id of a key, if it is in the dictionary.

@@ -74,6 +74,6 @@ impl Record {
 
     /// Whether the value is null. In a compacted topic such a record deletes its key.
     pub fn is_tombstone(&self) -> bool {
-        self.value == Some(ValueId::NULL)
+        self.value.is_some_and(ValueId::is_null)
     }
 }

@@ -170,6 +170,11 @@ impl<'w> Ctx<'w> {
         self.trace.statistics.count_append(partition, batch);
     }
 
+    /// Reports the marker that a partition's leader is about to append.
+    pub(crate) fn decided(&mut self, decision: crate::trace::Decision) {
+        self.trace.statistics.decided(decision);
+    }
+
     /// Records an event, which becomes the cause of everything that follows in this handler.
     pub(crate) fn record_as_cause(&mut self, fact: Fact) -> EventId {
         self.cause = self.record(fact);

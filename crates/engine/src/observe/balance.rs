@@ -6,8 +6,8 @@
 use crate::apps::application::{ConsumerRole, Sink};
 use crate::base::{Offset, PartitionId, RecordId, RecordSet};
 use crate::log::Log;
-use crate::setup::GroupSetup;
 use crate::sim::Focus;
+use crate::trace::LedgerColumn;
 use serde::Serialize;
 
 /// The number of a topic's records in each outcome, for one group. Each stored or acknowledged record counts in exactly
@@ -219,9 +219,13 @@ impl<'w> Focus<'w> {
         // beyond the named records must be such a one, and is not counted again.
         let counted_named = named.count() - classes.unclassified(&named).count();
         let counted_unnamed = balance.total().saturating_sub(counted_named);
+        if self.is_deleted() {
+            let lost_before = self.ledger_lines(LedgerColumn::Lost, usize::MAX).into_iter();
+            balance.lost += classes.count_new(lost_before.map(|line| (line.subject, line.sequence)));
+        }
         let uncounted_absent = classes.count_new(absent.named.iter()) + absent.unnamed.saturating_sub(counted_unnamed);
 
-        // A record that is still on its way to the broker is not lost, nor are those of a deleted topic.
+        // A record that is still on its way to the broker is not lost, nor are those that were deleted with the topic.
         balance.waiting += absent.in_flight;
         if self.is_deleted() {
             balance.removed += uncounted_absent;
@@ -236,12 +240,13 @@ impl<'w> Focus<'w> {
         let mut stored = Vec::new();
         let mut aborted = Vec::new();
         let has_read_committed = self.has_read_committed();
-        for (_, log) in self.logs_for(ConsumerRole::Main) {
+        for (id, log) in self.logs_for(ConsumerRole::Main) {
+            let decided = self.decided(id, log);
             // Records of open transactions count as aborted. A log can lose an abort marker, and then shows a
             // transaction as open whose records the group has already skipped.
             let stable_end = log.last_stable(log.end());
             for entry in log.scan_from(log.start()) {
-                let is_uncommitted = log.is_aborted(&entry) || entry.base_offset >= stable_end;
+                let is_uncommitted = decided.is_aborted(&entry) || entry.base_offset >= stable_end;
                 let is_hidden = has_read_committed && is_uncommitted;
                 let ids = if is_hidden { &mut aborted } else { &mut stored };
                 let records = entry.records().filter(|(offset, _)| *offset >= log.start());
@@ -279,14 +284,13 @@ impl<'w> Focus<'w> {
 
     /// The number of the topic's records that belong to aborted transactions, and are still in a log.
     pub(super) fn aborted_records(self) -> u64 {
-        self.count_aborted(|_, _, _| true)
+        self.count_aborted(|_, _, _, _| true)
     }
 
     /// The number of records of aborted transactions that the group has processed, and that are still in a log.
     #[must_use]
     pub fn aborted_processed(self) -> u64 {
-        // A group's isolation level can change during the run, so all of its past settings count.
-        if self.group_so_far().all(GroupSetup::reads_committed) {
+        if self.aborted_records() == 0 {
             return 0;
         }
         let classes = self.classes();
@@ -298,26 +302,34 @@ impl<'w> Focus<'w> {
         } else {
             RecordSet::default()
         };
-        self.count_aborted(|partition, offset, (subject, sequence)| {
-            self.has_handled(partition, offset)
+        // A group's isolation level can change during the run, so all of its past settings count.
+        let has_read_all = !self.group_so_far().all(|group| group.reads_committed());
+        self.count_aborted(|partition, offset, (subject, sequence), is_hidden| {
+            (has_read_all || !is_hidden)
+                && self.has_handled(partition, offset)
                 && classes.is_processed((subject, sequence))
                 && !sent_again.contains(subject, sequence)
         })
     }
 
-    /// Counts the records of aborted transactions in the topic's logs for which `counts` is true.
-    fn count_aborted(self, counts: impl Fn(PartitionId, Offset, RecordId) -> bool) -> u64 {
+    /// Counts the records of aborted transactions in the topic's logs for which `counts` is true. Its last argument says
+    /// whether the log hides the record from `read_committed`.
+    fn count_aborted(self, counts: impl Fn(PartitionId, Offset, RecordId, bool) -> bool) -> u64 {
         let mut records = 0;
         for (partition, log) in self.logs_for(ConsumerRole::Main) {
             let first_offsets = log.producers().aborted().iter().map(|aborted| aborted.first_offset);
-            let Some(first) = first_offsets.min() else { continue };
+            let decided = self.decided(partition, log);
+            let of_lost_markers = decided.lost.iter().map(|decision| decision.offsets.start);
+            let Some(first) = first_offsets.chain(of_lost_markers).min() else {
+                continue;
+            };
             for entry in log
                 .scan_from(first.max(log.start()))
-                .filter(|entry| log.is_aborted(entry))
+                .filter(|entry| decided.is_aborted(entry))
             {
                 let kept = entry.records().filter(|(offset, _)| *offset >= log.start());
                 records += kept
-                    .filter(|(offset, record)| counts(partition, *offset, record.id()))
+                    .filter(|(offset, record)| counts(partition, *offset, record.id(), log.is_aborted(&entry)))
                     .count() as u64;
             }
         }

@@ -1,8 +1,7 @@
 //! How well a group keeps up: the longest latency, the time that partitions had no owner, and growing lag.
 
 use super::SharePartitionView;
-use super::drain::at_rates;
-use super::{Drain, DrainTime};
+use super::{LagTrend, Rates};
 use crate::apps::application::ConsumerRole;
 use crate::base::{Micros, NodeId, Offset};
 use crate::client::producer::Producer;
@@ -21,8 +20,8 @@ pub struct GroupWaits {
     pub unowned: Option<(u16, Micros)>,
     /// How often the group has rebalanced since it formed.
     pub rebalances: u64,
-    /// The partitions that get more records than the group processes, at the rates of the last seconds.
-    pub growing: Vec<Drain>,
+    /// The partitions whose lag grows, with their rates.
+    pub growing: Vec<(u16, Rates)>,
 }
 
 /// Where a record waits to be processed.
@@ -82,16 +81,13 @@ impl Focus<'_> {
         }
 
         let latency = &self.reads().latency;
-        let view = self.view();
+        let progress = self.progress();
         // The oldest record that still waits in each partition.
-        let in_topic = view.partitions.iter().filter_map(|row| {
-            let id = self.topic_id()?.partition_at(row.index);
-            // Without a position or a commit, the group starts where `auto.offset.reset` put it, or at the log start.
-            let next = self.lag_start(self.group().name(), id, row.position.or(row.committed));
-            self.first_waiting(row.index, (row.unprocessed > 0).then_some(next))
-        });
+        let in_topic = progress
+            .iter()
+            .filter_map(|row| self.first_waiting(row.partition, row.next, row.waiting));
         // The partition that has had no consumer for longest. In reverse, so that the first one wins a tie.
-        let longest_unowned = view.group.partitions.iter().rev().max_by_key(|row| row.unowned_us);
+        let longest_unowned = progress.iter().rev().max_by_key(|row| row.unowned_us);
         let mut waits = GroupWaits {
             // The percentile is in thousandths, so this is the maximum.
             longest_us: latency.percentile_us(1_000).max(self.reads().longest_given_up_us),
@@ -100,8 +96,11 @@ impl Focus<'_> {
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
             rebalances: self.history().map_or(0, |group| group.rebalanced_after_forming),
-            // The partitions whose lag grows.
-            growing: self.drain().into_iter().filter(grows).collect(),
+            growing: progress
+                .iter()
+                .map(|row| (row.partition, row.rates))
+                .filter(grows)
+                .collect(),
         };
         // A record that still waits counts too, if it is older than the longest wait so far.
         waits.include(
@@ -151,9 +150,10 @@ impl Focus<'_> {
         waiting.into_iter()
     }
 
-    /// Returns the oldest waiting record of a partition, if any. `next` is the group's next offset, or `None` if it has
-    /// no lag. A record can then still wait above the high watermark.
-    fn first_waiting(self, partition: u16, next: Option<Offset>) -> Option<WaitingRecord> {
+    /// Returns the oldest waiting record of a partition, if any. The `waiting` records begin at `next`. If there are
+    /// none, a record can still wait above the high watermark.
+    fn first_waiting(self, partition: u16, next: Option<Offset>, waiting: u64) -> Option<WaitingRecord> {
+        let next = if waiting > 0 { next } else { None };
         let leader = self.leader_of(partition)?;
         // A deleted record waits no longer, even if the group has not passed it yet.
         let offset = next.unwrap_or(leader.high_watermark).max(leader.log.start());
@@ -166,7 +166,7 @@ impl Focus<'_> {
             WaitingPlace::AboveHighWatermark
         };
         Some(WaitingRecord {
-            age_us: self.age_of(leader, offset),
+            age_us: self.age_of(&leader.log, offset),
             place,
             partition,
         })
@@ -189,7 +189,7 @@ impl Focus<'_> {
     #[must_use]
     pub fn share_wait_us(self, shared: &SharePartitionView) -> Micros {
         self.leader_of(shared.partition)
-            .map_or(0, |leader| self.age_of(leader, shared.start))
+            .map_or(0, |leader| self.age_of(&leader.log, shared.start))
     }
 
     /// Summarises how well a share group has kept up. `group` is an index into the topic's `share.groups`.
@@ -207,28 +207,20 @@ impl Focus<'_> {
         waits.include(self.waiting_in_producers());
         for shared in &self.share_groups()[group].partitions {
             let partition = shared.partition;
-            let first = self.first_waiting(partition, (shared.lag > 0).then_some(shared.start));
+            let first = self.first_waiting(partition, Some(shared.start), shared.lag);
             waits.include(first.into_iter());
 
-            let writes = self.writes().partitions.get(usize::from(partition));
-            let in_per_s = writes.map_or(0, |writes| writes.in_per_s(self.now));
-            let out_per_s = counters.map_or(0.0, |own| own.out_rate(partition, self.now));
-            let drain = Drain {
-                partition,
-                lag: shared.lag,
-                in_per_s,
-                out_per_s,
-                when: at_rates(shared.lag, in_per_s, out_per_s),
-            };
-            if shared.lag > 0 && grows(&drain) {
-                waits.growing.push(drain);
-            }
+            let history = self.topic_id().and_then(|topic| {
+                self.progress_samples
+                    .of_share_group(group, topic.partition_at(partition))
+            });
+            let rates = history.map(|history| (partition, history.rates(shared.lag, true)));
+            waits.growing.extend(rates.filter(grows));
         }
         waits
     }
 }
 
-/// Whether the lag increases. One that merely stays as it is never drains either.
-fn grows(drain: &Drain) -> bool {
-    matches!(drain.when, DrainTime::Never(_)) && f64::from(drain.in_per_s) > drain.out_per_s
+fn grows((_, rates): &(u16, Rates)) -> bool {
+    rates.trend == Some(LagTrend::Grows)
 }

@@ -1,7 +1,8 @@
 //! Utilisation ("heat"): load divided by capacity over the last seconds, in thousandths.
 
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{BrokerId, Micros, PartitionId};
+use crate::base::{BrokerId, GroupIndex, Micros, PartitionId};
+use crate::client::consumer::OwnedPartition;
 use crate::server::broker::{Broker, Capacity};
 use crate::sim::Focus;
 
@@ -60,19 +61,17 @@ impl Focus<'_> {
 
     /// Returns the load on a consumer's partitions divided by its processing capacity, in thousandths. `None` if
     /// processing takes no time.
-    pub(crate) fn consumer_heat(&self, app: &ConsumerApp) -> Option<u32> {
+    pub(crate) fn consumer_heat(&self, group: GroupIndex, app: &ConsumerApp) -> Option<u32> {
         let each_us = app.processing_us();
         if each_us == 0 {
             return None;
         }
 
-        let owned = app
-            .consumer()
-            .owned()
-            .map(|owned| self.load(owned.partition).records_per_s);
-        let busy_us = u128::from(owned.sum::<u64>()) * u128::from(each_us) / u128::from(app.parallelism());
+        let in_per_s = |owned: OwnedPartition| self.progress_samples.in_per_s(group, owned.partition);
+        let per_s: f64 = app.consumer().owned().map(in_per_s).sum();
+        let busy_us = per_s * each_us as f64 / f64::from(app.parallelism());
         // `busy_us` is the work that arrives in one second, so its milliseconds are thousandths of the capacity.
-        Some(u32::try_from((busy_us + 500) / 1_000).unwrap_or(u32::MAX))
+        Some((busy_us / 1_000.0).round() as u32)
     }
 }
 

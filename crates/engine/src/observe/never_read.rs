@@ -15,9 +15,9 @@ const MAX_READ: u64 = 50_000;
 
 /// The records that a group will never read.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Missed {
+pub struct Missed {
     /// The missed records of each partition of the topic, by partition index.
-    pub(crate) partitions: Vec<NeverRead>,
+    pub partitions: Vec<NeverRead>,
     /// The missed records in the group's retry topics and its DLQ.
     pub(crate) in_retry_topics: NeverRead,
     /// The missed records that are still in a log, by identity.
@@ -43,7 +43,8 @@ struct Search<'w> {
 impl<'w> Focus<'w> {
     /// Finds the records that the group has passed although it neither processed, deliberately skipped nor forwarded
     /// them. Each counts once.
-    pub(crate) fn missed(self) -> Missed {
+    #[must_use]
+    pub fn missed(self) -> Missed {
         self.missed_within(MAX_READ)
     }
 
@@ -107,7 +108,7 @@ impl<'w> Focus<'w> {
             // Records that the owner has fetched already are processed although the log has deleted them.
             let fetched = self
                 .owner_with_position(name, id)
-                .map(|owned| owned.processed + owned.buffered);
+                .map(|(_, owned)| owned.processed + owned.buffered);
             let from = self.next_to_read(name, id, start).max(fetched.unwrap_or(Offset::ZERO));
             // Gaps are the offsets before the log start that the group has not handled. Count those from `from` on.
             let gaps = handled.gaps(id, start).into_iter();
@@ -167,6 +168,16 @@ impl Search<'_> {
         if next > log.end() {
             return parts.into_iter().sum();
         }
+        // A later abort marker hides the records of a transaction whose commit marker is lost.
+        for commit in focus
+            .decided(id, log)
+            .lost
+            .into_iter()
+            .filter(|decision| decision.is_commit)
+        {
+            let offsets = commit.offsets.start.max(log.start())..commit.offsets.end.min(next);
+            parts.push(self.read(focus, (role, id), log, offsets));
+        }
         // After a truncation, other records can lie at offsets that the group has already handled.
         for reused in handled.reused(id, log) {
             // The group may have skipped the records just before as aborted. If the truncation took their abort marker,
@@ -196,8 +207,9 @@ impl Search<'_> {
         let handled = &focus.downstreams[focus.group].handled;
         let skips_aborted = focus.group_so_far().any(|group| group.skips_aborted(role));
         let entries = log.entries_between(offsets.start, offsets.end);
+        let decided = focus.decided(id, log);
         let mut never = NeverRead::default();
-        for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
+        for entry in entries.filter(|entry| !(skips_aborted && decided.is_aborted(entry))) {
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
                 let has = |sink: &Sink| sink.has(record.subject, record.sequence);
                 // A redriven record was sent back from the DLQ. The group has forwarded it before, but must read it

@@ -7,7 +7,6 @@ use crate::base::{GroupId, Offset, RecordSet, grown};
 use crate::server::share::ShareGroupSetup;
 use crate::sim::Focus;
 use crate::sim::accounting::unread::PassedRange;
-use crate::wire::IsolationLevel;
 
 /// What has become of a topic's records in one share group.
 #[derive(Debug, Clone, Default)]
@@ -166,7 +165,7 @@ impl<'w> Focus<'w> {
     /// `began` is the offset at which it began to read. Leaves out the partitions that it has not begun.
     fn passed_ranges(self, group: &GroupId) -> Vec<PassedRange<'w>> {
         let world = self.world();
-        let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
+        let skips_aborted = self.share_skips_aborted(group);
         let ranges = self.topic_partitions().filter_map(|(partition, _)| {
             let (replica, log) = world.authoritative_replica(partition, world.image().partitions.get(&partition)?)?;
             Some(PassedRange {
@@ -184,7 +183,7 @@ impl<'w> Focus<'w> {
     /// Sorts the records in the topic's logs by their state in the share group: aborted, unfinished, before the offset
     /// at which the group began, or finished.
     fn stored_records(self, group: &GroupId) -> StoredRecords {
-        let skips_aborted = self.share_group_config(group).isolation == IsolationLevel::ReadCommitted;
+        let skips_aborted = self.share_skips_aborted(group);
         let mut stored = StoredRecords::default();
         for (id, log) in self.logs_for(ConsumerRole::Main) {
             let began = self.share_states.began(id, group).unwrap_or(Offset::ZERO);

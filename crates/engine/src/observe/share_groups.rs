@@ -3,7 +3,8 @@
 use crate::base::{BrokerId, NodeId, Offset, PartitionId};
 use crate::server::broker::Broker;
 use crate::server::share::{RecordState, ShareGroup, SharePartition};
-use crate::sim::{Focus, ProcessState};
+use crate::sim::{Focus, ProcessState, ReadableLog};
+use crate::wire::IsolationLevel;
 use std::ops::Range;
 
 /// A snapshot of a share group, as its coordinator and the partition leaders see it.
@@ -79,7 +80,7 @@ impl Focus<'_> {
     #[must_use]
     pub fn share_groups(&self) -> Vec<ShareGroupView> {
         let groups = self.topic().share_groups.iter().enumerate();
-        let views = groups.map(|(index, group)| self.share_group(&group.name, self.share_consumers_of(index)));
+        let views = groups.map(|(index, group)| self.share_group(&group.name, index));
         views.collect()
     }
 
@@ -92,8 +93,8 @@ impl Focus<'_> {
         first..first + usize::from(groups[group].consumers)
     }
 
-    /// Describes the share group `name`. `consumers` has the indexes of its consumers among all share consumers.
-    fn share_group(&self, name: &str, consumers: Range<usize>) -> ShareGroupView {
+    /// Describes the share group `name`, which has this index in `share.groups`.
+    fn share_group(&self, name: &str, index: usize) -> ShareGroupView {
         let coordinator = self
             .nodes
             .brokers
@@ -101,7 +102,7 @@ impl Focus<'_> {
             .map(|(broker, _)| broker)
             .find(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name));
         let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
-        let members = consumers.filter_map(|index| {
+        let members = self.share_consumers_of(index).filter_map(|index| {
             let (app, _) = self.nodes.share_consumers.get(index)?;
             // Nodes are numbered from 1.
             let node = NodeId::ShareConsumer(u8::try_from(index + 1).ok()?);
@@ -124,36 +125,48 @@ impl Focus<'_> {
             coordinator: coordinator.map(Broker::id),
             epoch: group.map_or(0, |group| u32::try_from(group.epoch()).unwrap_or(0)),
             members: members.collect(),
-            partitions: self.share_partitions(name),
+            partitions: self.share_partitions(index),
         }
     }
 
     /// Describes the group's state in each partition of the topic that has a leader and a share state.
-    fn share_partitions(&self, group: &str) -> Vec<SharePartitionView> {
+    pub(crate) fn share_partitions(&self, group: usize) -> Vec<SharePartitionView> {
+        let group = &self.topic().share_groups[group].name;
+        let skips_aborted = self.share_skips_aborted(group);
         let Some(topic) = self.topic_id() else {
             return Vec::new();
         };
         let count = self.image().topics.get(&topic).map_or(0, |topic| topic.partitions);
         let seen = (0..count).filter_map(|index| {
             let id = PartitionId { topic, index };
-            let high_watermark = self.readable_end(id);
+            let readable = self.readable(id)?;
             let leader = self.image().leader(id).and_then(|leader| self.broker(leader));
             if let Some(shared) = leader.and_then(|leader| leader.share_partition(group, id)) {
-                return Some(partition_view(index, shared, high_watermark));
+                return Some(partition_view(index, shared, readable, skips_aborted));
             }
             // A leader caches the state only while members fetch from it, but the lag grows without them, too.
             let state = self.share_states.last_known(id, group)?;
             // This copy is only read, so its leader epoch of 0 does not matter.
             let shared = SharePartition::restored(self.share_group_config(group), 0, state);
-            Some(partition_view(index, &shared, high_watermark))
+            Some(partition_view(index, &shared, readable, skips_aborted))
         });
         seen.collect()
     }
+
+    /// Whether the share group with this name has `share.isolation.level=read_committed`.
+    pub(crate) fn share_skips_aborted(&self, group: &str) -> bool {
+        self.share_group_config(group).isolation == IsolationLevel::ReadCommitted
+    }
 }
 
-/// Describes a share partition. Its lag is the records from its start offset to the high watermark, less those that are
-/// finished already.
-fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offset) -> SharePartitionView {
+/// Describes a share partition.
+fn partition_view(
+    partition: u16,
+    shared: &SharePartition,
+    readable: ReadableLog,
+    skips_aborted: bool,
+) -> SharePartitionView {
+    let count = |offsets| readable.log.records_in(offsets, skips_aborted);
     let mut view = SharePartitionView {
         partition,
         start: shared.start(),
@@ -170,7 +183,7 @@ fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offse
             RecordState::Acquired => view.acquired += 1,
             RecordState::Available => view.available += 1,
             RecordState::Archiving => {}
-            RecordState::Acknowledged | RecordState::Archived => finished += 1,
+            RecordState::Acknowledged | RecordState::Archived => finished += count(offset..offset + 1),
         }
         if view.records.len() < SharePartitionView::SHOWN {
             view.records.push(SharedRecordView {
@@ -180,6 +193,6 @@ fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offse
             });
         }
     }
-    view.lag = high_watermark.since(shared.start()).offsets().saturating_sub(finished);
+    view.lag = count(shared.start()..readable.end).saturating_sub(finished);
     view
 }

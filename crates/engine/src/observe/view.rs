@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** a view changes nothing. Code that draws the world holds `&World`.
 
+use super::PartitionProgress;
 use crate::apps::consumer_app::WorkerTask;
 use crate::base::{
     BrokerId, BrokerIds, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, MetadataOffset, Micros, NodeId, Offset,
@@ -12,7 +13,7 @@ use crate::wire::QuorumRole;
 use std::sync::Arc;
 
 /// A snapshot of a run, limited to one topic and with one of its groups in focus.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct ClusterView {
     /// Time of the snapshot.
     pub now_us: Micros,
@@ -30,6 +31,8 @@ pub struct ClusterView {
     pub active_controller: Option<u8>,
     /// The network partitions, as the commands specified them.
     pub cuts: Vec<CutView>,
+    /// The partition count with which the producers place keys.
+    pub routing: super::KeyRouting,
     /// The producers, ascending.
     pub producers: Vec<ProducerView>,
     /// The consumers, ascending, including those that have crashed or ended and can be restarted. Excludes those that
@@ -42,7 +45,7 @@ pub struct ClusterView {
 }
 
 /// A partition of the topic.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // Plain data.
 pub struct PartitionView {
     /// Index of the partition.
@@ -85,28 +88,14 @@ pub struct PartitionView {
     /// The most frequent keys and their counts, in descending order, at most eight. A record without a key counts under
     /// its subject.
     pub top: Vec<(KeyId, u64)>,
-    /// The leader's high watermark less the group's committed offset. See `Focus::lag_start` for a missing one.
-    pub lag: u64,
-    /// The leader's high watermark less the position of the partition's owner, or less the committed offset if there is
-    /// no owner.
-    pub unprocessed: u64,
     /// Load on the partition divided by its leader's capacity, in thousandths; `None` without a limit or without a
     /// leader.
     pub heat_permille: Option<u32>,
-    /// The committed offset of the group: the next record to read after a restart. `None` if there is none.
-    pub committed: Option<Offset>,
-    /// The offset that the partition's owner will process next. `None` without an owner, as during a rebalance.
-    pub position: Option<Offset>,
-    /// The offset ranges from `position` on that the consumer's workers have started, ascending.
-    pub begun: Vec<std::ops::Range<Offset>>,
-    /// The number of offsets in `begun` that are already finished. These do not count as unprocessed.
-    pub finished_ahead: u64,
-    /// The offsets past the position that the log has deleted. They count in `lag`, but not in `unprocessed`.
-    pub deleted_ahead: u64,
-    /// Records per second sent to the partition, averaged over the last seconds.
-    pub in_per_s: u32,
-    /// Records per second of the partition that the group processed, averaged over the last seconds.
-    pub out_per_s: u32,
+    /// Records per second that the topic's producers send to the partition, averaged over the last seconds. They may not
+    /// all arrive.
+    pub sent_per_s: u32,
+    /// How far the group in focus is.
+    pub progress: PartitionProgress,
 }
 
 /// A broker.
@@ -245,8 +234,6 @@ pub struct ProducerView {
     pub backlog: u64,
     /// The last record that was sent.
     pub last: Option<LastSentView>,
-    /// The partition count in the producer's metadata. `None` before it has any, and for a real client.
-    pub known_partitions: Option<u16>,
     /// Bytes used of `buffer.memory`.
     pub buffered_bytes: u64,
     /// The time until which the producer is throttled for exceeding its quota. `None` if it is not throttled.
@@ -290,8 +277,6 @@ pub struct ConsumerView {
     pub owned: Vec<OwnedView>,
     /// The number of partitions that the consumer owns in other topics.
     pub owned_elsewhere: usize,
-    /// The total lag of the consumer's partitions, measured from the committed offsets.
-    pub lag: u64,
     /// Whether the consumer's application is processing a record.
     pub busy: bool,
     /// The current task of each of the consumer's workers; `None` for an idle one. Empty without workers.
@@ -306,8 +291,6 @@ pub struct ConsumerView {
 pub struct OwnedView {
     /// Index of the partition.
     pub partition: u16,
-    /// The next offset to process. Until the consumer has looked it up, this is the group's committed offset.
-    pub processed: Offset,
     /// The committed offset: the next one to read after a restart.
     pub committed: Option<Offset>,
     /// Records that are fetched, but not processed.
@@ -315,7 +298,7 @@ pub struct OwnedView {
 }
 
 /// A consumer group.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct GroupView {
     /// The group's `group.id`.
     pub id: String,
@@ -331,8 +314,8 @@ pub struct GroupView {
     pub protocol: &'static str,
     /// The members at the coordinator.
     pub member_list: Vec<MemberView>,
-    /// The topic's partitions, ascending, as `kafka-consumer-groups --describe` lists them.
-    pub partitions: Vec<GroupPartitionView>,
+    /// The group's progress in each partition of the topic, or of the retry topic or DLQ that it reads, ascending.
+    pub partitions: Vec<PartitionProgress>,
     /// Number of rebalances that have begun.
     pub rebalances: u64,
     /// The number of the topic's records that the group's application has processed; 0 for the group of a retry topic.
@@ -352,25 +335,6 @@ pub struct MemberView {
     pub instance_id: Option<InstanceId>,
     /// The partitions of the topic that are assigned to the member, ascending.
     pub assigned: Vec<u16>,
-}
-
-/// A group's progress in a partition of the topic.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct GroupPartitionView {
-    /// Index of the partition.
-    pub partition: u16,
-    /// The committed offset: the next one to read after a restart.
-    pub committed: Option<Offset>,
-    /// The leader's high watermark. `None` without a live leader.
-    pub end: Option<Offset>,
-    /// High watermark less committed offset; 0 without a live leader.
-    pub lag: u64,
-    /// Age of the oldest record that is not committed, by its timestamp; 0 if all are committed.
-    pub lag_us: Micros,
-    /// The consumer that owns the partition, as the consumers see it.
-    pub owner: Option<u8>,
-    /// Total time without an owner, since the partition had its first one.
-    pub unowned_us: Micros,
 }
 
 /// A batch in flight between two nodes.

@@ -1,10 +1,9 @@
 //! A consumer group of the setup, with its application.
 
 use super::{List, Setup};
-use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, DownstreamConfig, Guarantee};
+use crate::apps::application::{ApplicationConfig, ConsumerRole, DownstreamConfig};
 use crate::base::{GroupIndex, Micros, PerGroup, TopicIndex, config};
 use crate::client::consumer::ConsumerConfig;
-use crate::wire::IsolationLevel;
 
 config! {
     /// A consumer group, with the application that its consumers run.
@@ -46,32 +45,6 @@ config! {
 }
 
 impl GroupSetup {
-    /// Whether the group's consumers skip aborted records. With exactly-once, Kafka Streams always does, whatever
-    /// isolation level is set.
-    #[must_use]
-    pub fn reads_committed(&self) -> bool {
-        let application = &self.application;
-        let is_exactly_once_stream =
-            application.stream.is_kafka_streams() && application.guarantee == Guarantee::ExactlyOnce;
-        self.consumer.isolation == IsolationLevel::ReadCommitted || is_exactly_once_stream
-    }
-
-    /// Whether the group's consumers with this role skip aborted records. Those of the retry topics and the DLQ also do
-    /// if the application has transactions: after an abort, the original record is read again.
-    #[must_use]
-    pub fn skips_aborted(&self, role: ConsumerRole) -> bool {
-        self.reads_committed() || (role != ConsumerRole::Main && self.application.has_transactions())
-    }
-
-    /// Whether the application commits a poll before it processes it. `commit` has no effect with auto-commit, nor with
-    /// an output topic, whose records are stored first.
-    #[must_use]
-    pub fn commits_before_processing(&self) -> bool {
-        self.application.commit == CommitStrategy::BeforeProcessing
-            && !self.consumer.auto_commit
-            && !self.application.has_output()
-    }
-
     /// The time that one thread of a busy consumer needs per record, with the record's share of its call.
     #[must_use]
     pub fn record_us(&self) -> Micros {
@@ -184,6 +157,14 @@ impl Setup {
         own.consumers == 0 && own.name().starts_with(&format!("{}-readers", topic.name))
     }
 
+    /// Whether all topics of a group are deleted, so that a design does not need it.
+    #[must_use]
+    pub fn reads_only_deleted_topics(&self, group: GroupIndex) -> bool {
+        self.topics_of(group)
+            .into_iter()
+            .all(|topic| self.topics[topic].is_deleted)
+    }
+
     /// Whether this is the name of a group's retry topic or DLQ.
     pub(crate) fn is_side_topic(&self, name: &str) -> bool {
         let mut groups = self.indexed_groups();
@@ -238,7 +219,7 @@ mod tests {
     #[test]
     fn auto_commit_overrides_a_commit_before_processing() {
         let mut group = GroupSetup::default();
-        group.application.commit = CommitStrategy::BeforeProcessing;
+        group.application.commit = crate::apps::application::CommitStrategy::BeforeProcessing;
         group.consumer.auto_commit = false;
         assert!(group.commits_before_processing());
         group.consumer.auto_commit = true;

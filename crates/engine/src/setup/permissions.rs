@@ -96,8 +96,8 @@ impl Setup {
         // With an outbox, the service writes only to its database.
         let uses_kafka = |system: System| system != System::Service || systems.service_writes != ServiceWrites::Outbox;
         self.needs(
-            &|topic| self.has_own_records(topic) || !has_other_writer(topic),
-            &|group| self.groups[group].consumers > 0,
+            &|topic| !self.topics[topic].is_deleted && (self.has_own_records(topic) || !has_other_writer(topic)),
+            &|group| self.groups[group].consumers > 0 && !self.reads_only_deleted_topics(group),
             &uses_kafka,
         )
     }

@@ -43,6 +43,7 @@ max.poll.records INT _ 1..";
 const OF_CONSOLE_CONSUMER: &str = "topic STRING
 sasl.username STRING
 max.messages LONG _ 0..
+whole.polls BOOLEAN
 partition INT _ 0..
 offset LONG _ 0..";
 

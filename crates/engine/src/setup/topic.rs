@@ -40,6 +40,8 @@ config! {
             inherited(false), label("creator of the topic")
         )]
         pub is_created_by_client: bool = false,
+        /// Whether the topic was deleted. Only a design, which describes a run at some moment, has such topics.
+        pub is_deleted: bool = false,
         /// The log settings of the topic's partitions.
         pub log: LogConfig = LogConfig::default(),
         /// The producers' settings.

@@ -242,7 +242,7 @@ impl<'w> Focus<'w> {
         if self.setup.topics.len() == 1 {
             return true;
         }
-        let is_shown = |name: &str| self.group_names().iter().any(|shown| shown == name);
+        let is_shown = |name: &str| self.groups().any(|shown| shown.group().is_called(name));
         match event.fact {
             // `For` only addresses a command to a topic or a group by name. It is the cause of the inner command, which
             // is judged by that name.
@@ -285,15 +285,10 @@ impl<'w> Focus<'w> {
         self.trace.statistics.group_of(event.node) == Some(self.group) && self.concerns(event)
     }
 
-    /// The names of the topic's groups, then those of the groups that read their retry topics and dead-letter topics.
-    pub(crate) fn group_names(self) -> Vec<String> {
-        let mut names: Vec<String> = self
-            .groups()
-            .map(|focus| focus.group().name_for(ConsumerRole::Main))
-            .collect();
-        for group in self.groups().map(Self::group) {
-            names.extend(group.side_roles().into_iter().map(|role| group.name_for(role)));
-        }
-        names
+    /// The topic's groups, and then the roles in which they read their retry topics and dead-letter topics.
+    pub(crate) fn readers(self) -> impl Iterator<Item = (Self, ConsumerRole)> {
+        let of_side_topics = |focus: Self| focus.group().side_roles().into_iter().map(move |role| (focus, role));
+        let of_topic = self.groups().map(|focus| (focus, ConsumerRole::Main));
+        of_topic.chain(self.groups().flat_map(of_side_topics))
     }
 }

@@ -42,7 +42,7 @@ impl<'w> Focus<'w> {
         partitions.map_or(0, |count| u16::try_from(count).unwrap_or(u16::MAX))
     }
 
-    pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> {
+    pub(crate) fn partitions_for(&self, role: ConsumerRole) -> impl Iterator<Item = PartitionId> + use<> {
         let name = self.topic_for(role);
         let (topic, partitions) = self
             .image()

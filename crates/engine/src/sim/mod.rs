@@ -1,7 +1,7 @@
 //! The world, a discrete-event simulation of all nodes in virtual time.
 //!
 //! - `event_loop` runs the nodes: the queue, the network, processes and their faults.
-//! - `accounting` follows what happens to the records and the partitions.
+//! - `accounting` follows what happens to the records and the partitions, and `progress` how far each group is.
 //! - `control` carries out commands, `apps` wires up the applications, and `external` serves real clients.
 //!
 //! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`](crate::node::Ctx).
@@ -16,9 +16,12 @@ mod external;
 mod focus;
 mod inspect;
 mod lookup;
+pub(crate) mod progress;
 mod settings_history;
 mod start;
 
+pub(crate) use accounting::ledger::AuthoritativeReplica;
+pub(crate) use accounting::progress::ReadableLog;
 pub use apps::monitor::{Alert, AlertMetric};
 pub use apps::operator::BrokerRestartState;
 pub use apps::regions::MirroringCounts;
@@ -53,6 +56,7 @@ use event_loop::nodes::{Node, Nodes};
 use event_loop::processes::Processes;
 use event_loop::queue::Queue;
 use external::Externals;
+use progress::ProgressSamples;
 use settings_history::SettingsHistory;
 use std::sync::Arc;
 
@@ -99,6 +103,7 @@ pub struct World {
     audits: Vec<Audit>,
     /// Where the failed records of each group are. Filled when something asks for them.
     pub(crate) unread: accounting::unread::UnreadIndexes,
+    pub(crate) progress_samples: ProgressSamples,
     touched: NodeSet,
     availability: Availability,
     /// The metadata image saved when a controller died or was paused, with the epoch of its last record.

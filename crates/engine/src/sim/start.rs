@@ -82,6 +82,7 @@ impl World {
             is_stopped: false,
             unread: Default::default(),
             audits: vec![Audit::default(); setup.topics.len()],
+            progress_samples: Default::default(),
             touched: NodeSet::default(),
             availability: Availability::default(),
             last_image: None,

@@ -48,5 +48,6 @@ pub(crate) use reads::{Reads, RetryCounters};
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;
 pub use share::ShareFact;
+pub(crate) use writes::Decision;
 pub use writes::PartitionWrites;
 pub(crate) use writes::TopicWrites;

@@ -3,7 +3,6 @@
 use super::journeys::Journeys;
 use super::merge::Merge;
 use super::partials::Partials;
-use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeMetrics};
 use crate::base::{
     ErrorCode, GroupIndex, KeyId, Micros, NodeId, PartitionId, RecordId, RecordSet, TopicId, TopicIndex, grown,
@@ -72,7 +71,6 @@ pub struct Reads {
 pub struct PartitionReads {
     /// Records that were processed.
     pub processed: u64,
-    recent: Recent,
 }
 
 /// Sums over the processed records about a subject.
@@ -126,21 +124,6 @@ impl Reads {
     #[must_use]
     pub fn about(&self, subject: KeyId) -> SubjectReads {
         self.subjects.get(subject.index()).copied().unwrap_or_default()
-    }
-
-    /// The number of a partition's records that were processed per second, averaged over the seconds before `now`.
-    #[must_use]
-    pub fn out_per_s(&self, partition: u16, now: Micros) -> u32 {
-        self.partitions
-            .get(usize::from(partition))
-            .map_or(0, |read| read.recent.per_s(now))
-    }
-
-    /// Like [`Reads::out_per_s`], but a fraction if less than one record is processed per second.
-    #[must_use]
-    pub fn out_rate(&self, partition: u16, now: Micros) -> f64 {
-        let read = self.partitions.get(usize::from(partition));
-        read.map_or(0.0, |read| read.recent.rate(now))
     }
 
     /// Returns the number of processed records about a subject, and how many partial counts (one per consumer and key)
@@ -289,9 +272,7 @@ impl Reads {
         // A record from a retry topic does not count for the partitions of the group's own topic.
         if self.topic == Some(partition.topic) {
             // `grown` returns the entry at that index, and extends the list if necessary.
-            let counted = grown(&mut self.partitions, partition.index.into());
-            counted.processed += 1;
-            counted.recent.add(at);
+            grown(&mut self.partitions, partition.index.into()).processed += 1;
         }
         self.processed += 1;
         let of_subject = grown(&mut self.subjects, subject.index());

@@ -1,7 +1,6 @@
 //! Counts of recent events.
 
 use crate::base::Micros;
-use partitura_format::round_to_digits;
 
 /// Number of events in the last five seconds, in ten buckets.
 #[derive(Debug, Clone, Copy, Default)]
@@ -14,10 +13,6 @@ pub(super) struct Recent {
     until_us: Micros,
     /// Time of the first event. A rate is averaged over the time since then, if that is shorter than the buckets.
     first_us: Option<Micros>,
-    /// Time of the first event in the latest bucket that has one.
-    latest_us: Micros,
-    /// The time from the event before it, if that was alone in its bucket.
-    gap_us: Option<Micros>,
 }
 
 impl Recent {
@@ -51,8 +46,6 @@ impl Recent {
     #[cold]
     fn open_bucket(&mut self, now: Micros) {
         self.first_us.get_or_insert(now);
-        self.gap_us = (self.buckets[self.index] == 1).then(|| now - self.latest_us);
-        self.latest_us = now;
         self.advance(now);
     }
 
@@ -72,17 +65,6 @@ impl Recent {
         let per_s = (self.sum(now) * 1_000_000 + covered / 2) / covered;
         u32::try_from(per_s).unwrap_or(u32::MAX)
     }
-
-    /// Like [`Recent::per_s`], but a fraction for single events that are more than a second apart, until the next one
-    /// is overdue. The buckets are too few for such a rate.
-    pub(super) fn rate(&self, now: Micros) -> f64 {
-        let per_s = self.per_s(now);
-        let is_current = |gap_us: &Micros| *gap_us > 1_000_000 && now <= self.latest_us + gap_us + Self::BUCKET_US;
-        match self.gap_us.filter(is_current) {
-            Some(gap_us) if per_s <= 1 => round_to_digits(1e6 / gap_us as f64, 2),
-            _ => per_s.into(),
-        }
-    }
 }
 
 #[cfg(test)]
@@ -98,16 +80,6 @@ mod tests {
         assert_eq!(recent.sum(900_000), 10);
         assert_eq!(recent.sum(5_000_000), 5, "the first half second is forgotten");
         assert_eq!(recent.sum(60_000_000), 0);
-    }
-
-    #[test]
-    fn a_slow_rate_is_a_fraction_until_an_event_is_overdue() {
-        let mut recent = Recent::default();
-        for at in 0..4 {
-            recent.add(at * 10_000_000);
-        }
-        let rates = [31, 39, 42].map(|second| recent.rate(second * 1_000_000));
-        assert_eq!(rates, [0.1, 0.1, 0.0]);
     }
 
     #[test]

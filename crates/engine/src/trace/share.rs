@@ -1,7 +1,6 @@
 //! Events of share groups, and their counters.
 
 use super::ShareStep;
-use super::recent::Recent;
 use crate::base::{Chunked, GroupId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId, RecordSet, ShortMap, grown};
 
 /// An event of a range of consecutive records in a share group, such as their acquisition or release.
@@ -84,17 +83,6 @@ pub struct ShareGroupCounters {
     pub(crate) longest_wait_us: Micros,
     /// By subject: the highest processed sequence number.
     highest: Vec<u32>,
-    /// By partition: the records that were processed in the last seconds.
-    recent: Vec<Recent>,
-}
-
-impl ShareGroupCounters {
-    /// Records per second of a partition that the group has processed, averaged over the seconds before `now`.
-    pub(crate) fn out_rate(&self, partition: u16, now: Micros) -> f64 {
-        self.recent
-            .get(usize::from(partition))
-            .map_or(0.0, |recent| recent.rate(now))
-    }
 }
 
 impl ShareCounters {
@@ -128,12 +116,6 @@ impl ShareCounters {
         } else {
             given_up.skipped.insert(subject, sequence);
         }
-    }
-
-    /// Notes the wait and the rate for a record that the group at index `group` has just processed.
-    pub(crate) fn add_success(&mut self, group: u8, partition: u16, sent_us: Micros, now: Micros) {
-        self.add_wait(group, sent_us, now);
-        grown(&mut self.groups[usize::from(group)].recent, partition.into()).add(now);
     }
 
     /// Notes how long a record has waited for an attempt that has just ended, with success or not.

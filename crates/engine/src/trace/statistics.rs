@@ -246,6 +246,13 @@ impl Statistics {
         }
     }
 
+    /// Reports the marker that a leader is about to append.
+    pub(crate) fn decided(&mut self, decision: super::Decision) {
+        if let Some(topic) = self.topic_with(decision.partition.topic) {
+            self.writes[topic].decisions.push(decision);
+        }
+    }
+
     /// Reports records that a broker has acknowledged to a consumer's application or to a system around Kafka.
     pub(crate) fn relayed(&mut self, partition: PartitionId, records: &[Record]) {
         if let Some(topic) = self.topic_with(partition.topic) {

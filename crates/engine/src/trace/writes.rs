@@ -3,8 +3,11 @@
 use super::ledger::Identities;
 use super::recent::Recent;
 use super::{Event, Fact, Ledger, ShareCounters};
-use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, grown};
+use crate::base::{
+    Chunked, ErrorCode, KeyId, LeaderEpoch, Limits, Micros, Offset, PartitionId, ProducerEpoch, ProducerId, grown,
+};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The write counters of a topic and its producers.
 #[derive(Debug, Clone, Default)]
@@ -51,6 +54,20 @@ pub struct TopicWrites {
     pub real_producers: Vec<u8>,
     /// The records that are tracked by subject and sequence number, because the ledger cannot track them by ordinal.
     pub(crate) identities: Identities,
+    /// How each transaction has ended in each partition.
+    pub(crate) decisions: Chunked<Decision>,
+}
+
+/// The end of a transaction in a partition, as its leader has written it.
+#[derive(Debug, Clone)]
+pub(crate) struct Decision {
+    pub(crate) partition: PartitionId,
+    pub(crate) producer_id: ProducerId,
+    /// From the transaction's first record to its marker, which is not included.
+    pub(crate) offsets: Range<Offset>,
+    /// The leader epoch of the marker.
+    pub(crate) leader_epoch: LeaderEpoch,
+    pub(crate) is_commit: bool,
 }
 
 /// The write counters of one partition.

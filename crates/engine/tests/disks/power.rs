@@ -124,7 +124,7 @@ fn committed_offsets_are_lost_too_but_not_the_metadata() {
             .actions(&actions)
             .play(60 * SECOND);
         assert_eq!((metric(&world, "in_sync"), metric(&world, "lost")), (3, 0));
-        world.first().view().partitions[0].committed
+        world.first().view().partitions[0].progress.committed
     };
     assert_eq!(committed("flush.messages=1"), None);
     assert!(committed("log.flush.interval.messages=1") > Some(Offset(130)));

@@ -83,15 +83,9 @@ fn group(world: &World) -> Evidence {
 fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), grouped);
     // Only the leader knows the end of the log.
-    let id = topic.topic_id().map(|id| id.partition_at(partition.index));
-    let end = if partition.leader.is_some() {
-        id.map(|id| topic.readable_end(id))
-    } else {
-        None
-    };
-    let lag = end
-        .zip(partition.committed)
-        .map(|(end, committed)| end.since(committed));
+    let progress = &partition.progress;
+    let end = if partition.leader.is_some() { progress.end } else { None };
+    let lag = end.and(progress.committed).and(progress.committed_lag);
     // A member that was removed still believes that it has its partitions, but the tool asks the coordinator.
     // So use the open span of ownership in the history, which ends when the member is removed.
     let spans = topic.history().into_iter().flat_map(GroupHistory::spans);
@@ -99,7 +93,7 @@ fn group_row(topic: Focus, partition: &PartitionView) -> Vec<String> {
     let owner = open.find(|span| span.partition.index == partition.index);
     vec![
         format!("{}-{}", topic.topic().name, partition.index),
-        or_dash(partition.committed.map(|offset| offset.0)),
+        or_dash(partition.progress.committed.map(|offset| offset.0)),
         or_dash(end.map(|offset| offset.0)),
         or_dash(lag.map(OffsetSpan::offsets)),
         or_dash(owner.map(|span| span.consumer.into())),

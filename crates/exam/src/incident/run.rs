@@ -20,7 +20,7 @@ const COMMAND_S: u64 = 20;
 /// The counters of the first topic and its group at one second of the run.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sample {
-    /// The records that wait in each partition, beyond the committed offset.
+    /// The committed lag of each partition.
     pub(super) lag: Vec<u64>,
     /// Whether each partition has a leader.
     has_leader: Vec<bool>,

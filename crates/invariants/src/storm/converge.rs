@@ -12,7 +12,7 @@ use partitura_engine::apps::systems::SCHEMAS_TOPIC;
 use partitura_engine::apps::workload::ProducerClock;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
-use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
+use partitura_engine::observe::{ClusterView, ConsumerView, PartitionProgress};
 use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
 use partitura_engine::setup::GroupSetup;
@@ -379,16 +379,15 @@ fn unread(focus: Focus, view: &ClusterView, by_position: bool) -> Option<String>
         }
     }
 
-    let is_read = |partition: &GroupPartitionView| {
-        let mut owned = members.iter().flat_map(|c| &c.owned);
-        owned.any(|owned| owned.partition == partition.partition && Some(owned.processed) >= partition.end)
+    let is_behind = |progress: &&PartitionProgress| {
+        let is_read = by_position && progress.position >= progress.end;
+        progress.committed_lag.is_some_and(|lag| lag > 0) && !is_read
     };
-    let is_behind = |partition: &&GroupPartitionView| partition.lag > 0 && !(by_position && is_read(partition));
     let behind = group.partitions.iter().find(is_behind)?;
     Some(format!(
-        "{} is {} records behind in {}-{}",
+        "{} is {} offsets behind in {}-{}",
         group.id,
-        behind.lag,
+        behind.committed_lag?,
         focus.topic().name,
         behind.partition
     ))

@@ -43,6 +43,7 @@ pub use draw::Theme;
 pub use panics::catch_panic;
 pub use play::{StormOutcome, play};
 pub use redeployments::redeploy_all;
+pub use removals::TOPIC as REMOVALS_TOPIC;
 pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};

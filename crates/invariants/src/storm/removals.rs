@@ -13,7 +13,8 @@ use partitura_engine::sim::Command;
 const PERCENT: u32 = 35;
 /// Percentage of storms in which disks fill up.
 const FULL_DISK_PERCENT: u32 = 15;
-const TOPIC: &str = "profiles";
+/// The topic whose keys and records are deleted, and sometimes the topic itself.
+pub const TOPIC: &str = "profiles";
 const GROUP: &str = "directory";
 
 /// Adds full disks, tombstones and deletions before `calm_us` to some storms, with a topic and a group for the

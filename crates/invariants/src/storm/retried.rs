@@ -16,6 +16,9 @@ pub(super) fn unretried(focus: Focus, by_position: bool) -> Option<String> {
     let mut tiers = (1..=group.application.tiers()).map(ConsumerRole::Retry);
     let unread = tiers.find_map(|role| unread_in_side_topic(&focus, &group.name_for(role), by_position));
     unread.or_else(|| {
+        if focus.redrive_client().is_some_and(|(_, app)| app.is_redriving()) {
+            return Some(format!("the redrive of {} does not end", group.name()));
+        }
         let letters = focus.retries().dead;
         let can_redrive = focus.redrive_client().is_some() && !refuses_redrives(focus);
         (letters > 0 && can_redrive).then(|| format!("{} has {letters} dead letters", group.name()))

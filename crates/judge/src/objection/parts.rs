@@ -182,7 +182,7 @@ fn group_settings(design: &Setup, index: GroupIndex) -> Settings {
     }
 
     // Kafka Streams with transactions always skips aborted records.
-    let skips_aborted = is_streams && group.application.has_transactions();
+    let skips_aborted = is_streams && group.reads_committed();
     let topics = design.topics_of(index).into_iter();
     let mut writers = topics.flat_map(|topic| design.writers_of(topic));
     if !skips_aborted && writers.any(|writer| design.groups[writer].application.has_transactions()) {

@@ -4,8 +4,8 @@ use super::{IntentOutcome, Playback, Seek};
 use crate::Run;
 use crate::landmark::Landmark;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Condition;
-use partitura_format::clock_ms;
+use partitura_engine::observe::{Condition, Metric};
+use partitura_format::{clock_ms, grouped};
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
 const MIN_US: Micros = 120_000_000;
@@ -115,6 +115,14 @@ impl Playback {
                     self.advance_to(next.fold(latest, Micros::min), || true);
                 }
                 self.seek = None;
+                if let Goal::Holds(condition) = &search.goal
+                    && condition.metric() == Metric::LAG
+                {
+                    let lag = grouped(condition.value(self.run().focus()));
+                    self.news = Some(format!(
+                        "The committed lag is {lag}. For the lag in the picture, write “unprocessed”."
+                    ));
+                }
                 return;
             }
             if !may_go_on() {

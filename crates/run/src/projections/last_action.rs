@@ -176,18 +176,12 @@ impl BeforeAction {
             is_held && Some(record.partition.topic) == focus.topic_id()
         });
 
-        let is_behind = |index| {
-            let id = focus.topic_id().map(|topic| topic.partition_at(index));
-            // A lag has a trend only while the group does not keep up.
-            let has_trend = id.is_some_and(|id| projections.watch.lag_trend(id, focus.group).is_some());
-            // An outage does not count: the lag then drains because nothing arrives, whatever the action is.
-            has_trend
-                && focus
-                    .view()
-                    .partitions
-                    .iter()
-                    .all(|row| row.unavailable_since_us.is_none())
-        };
+        let rows = focus.view().partitions;
+        // An outage does not count: the lag then drains because nothing arrives, whatever the action is.
+        let is_writable = rows.iter().all(|row| row.unavailable_since_us.is_none());
+        let progress = |index: u16| rows.get(usize::from(index)).map(|row| &row.progress);
+        // A lag has a trend only while the group does not keep up.
+        let is_behind = |index| is_writable && progress(index).is_some_and(|progress| progress.rates.trend.is_some());
         let mut routes = projections.traffic.routes.all(focus.now());
         // A route is the traffic of one key to one partition. Look for the key's unsalted route, if it alone overloads
         // a consumer that is falling behind.
@@ -198,7 +192,7 @@ impl BeforeAction {
         let hot_partition = hot.and_then(|route| {
             Some(HotPartition {
                 index: route.partition,
-                unprocessed: focus.view().partitions.get(usize::from(route.partition))?.unprocessed,
+                unprocessed: progress(route.partition)?.waiting,
             })
         });
         Self {

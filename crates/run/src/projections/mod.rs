@@ -23,7 +23,6 @@ pub use watch::refusals::Refusals;
 use crate::RecordName;
 use crate::headline::Headline;
 use crate::history::{History, Mark};
-use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
 use crate::why::Labels;
 use captions::Captions;
@@ -104,12 +103,11 @@ pub struct Projections {
     fenced: Vec<BrokerId>,
     /// Records that were acknowledged and then lost.
     lost: u64,
-    lag: Lag,
     fetches: Fetches,
     lasting: LastingConditions,
     headline: Option<Headline>,
     absorbed: EventId,
-    /// The group that `reading`, `retries` and `lag` are about.
+    /// The group that `reading` and `retries` are about.
     group: GroupId,
     topic: Option<partitura_engine::base::TopicId>,
 }
@@ -126,11 +124,6 @@ pub struct DroppedDuplicate {
 }
 
 impl Projections {
-    /// The lag of the shown group, in records, over all partitions of the shown topic.
-    pub fn lag(&self) -> u64 {
-        self.lag.total()
-    }
-
     /// The headline of the last notable event, if any.
     pub fn headline(&self) -> Option<&Headline> {
         self.headline.as_ref()
@@ -170,9 +163,6 @@ impl Projections {
             self.reading = ProcessedRecords::default();
             self.retries = FailedRecords::default();
             self.last_action = None;
-            if let Some(topic) = topic {
-                self.lag.switch_group(focus, topic);
-            }
             self.traffic.forget_group();
         }
 
@@ -305,9 +295,6 @@ impl Projections {
         }
         if let Fact::BatchAcknowledged { records, .. } = event.fact {
             self.history.acknowledged(event.at, records);
-        }
-        if topic.is_some_and(|topic| self.lag.absorb(event, focus, topic, group)) {
-            self.history.lag(event.at, self.lag.total());
         }
     }
 

@@ -30,8 +30,6 @@ pub struct OtherBrokerHistory {
     pub dropped: VecDeque<(RecordId, Micros)>,
     /// When a Pulsar broker last crashed.
     pub crashed_us: Option<Micros>,
-    /// When another Pulsar broker last took over the topic.
-    pub taken_over_us: Option<Micros>,
     /// The number of times that another Pulsar broker has taken over the topic.
     pub takeovers: u32,
 }
@@ -76,10 +74,7 @@ impl OtherBrokerHistories {
                 keep(&mut history.dropped, ((subject, sequence), event.at));
             }
             Fact::ProcessCrashed => history.crashed_us = Some(event.at),
-            Fact::TopicTakenOver => {
-                history.taken_over_us = Some(event.at);
-                history.takeovers += 1;
-            }
+            Fact::TopicTakenOver => history.takeovers += 1,
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 use super::bottleneck::BROKER_LIMIT_PERMILLE;
 use super::{Bottleneck, BottleneckCause, HotKey};
 use crate::Run;
-use crate::projections::watch::LagTrend;
+use partitura_engine::observe::{LagTrend, PartitionProgress};
 use partitura_engine::sim::Focus;
 use partitura_format::two_digits_rounded;
 
@@ -12,14 +12,12 @@ impl Run {
     /// shown group is checked first.
     pub fn bottleneck(&self) -> Option<Bottleneck> {
         let shown = self.focus();
-        let watch = &self.projections().watch;
-        let grows = |focus: &Focus| {
-            let trend = |index| watch.lag_trend(focus.topic_id()?.partition_at(index), focus.group);
-            (0..focus.partition_count()).any(|index| trend(index) == Some(LagTrend::Grows))
-        };
+        let is_growing =
+            |progress: &PartitionProgress| progress.has_started() && progress.rates.trend == Some(LagTrend::Grows);
+        let grows = |focus: &Focus| focus.progress().iter().any(is_growing);
         let all = [shown].into_iter().chain(self.world().topics().flat_map(Focus::groups));
         let mut of_groups = all.filter(grows).filter_map(Bottleneck::from_focus);
-        // The rates are averages. Just after a change they still say that the lag shrinks.
+        // The largest backlog of a group can shrink while another one grows.
         let of_group = of_groups.find(|found| found.cause != BottleneckCause::CatchingUp);
         of_group.or_else(|| self.bottleneck_of_brokers())
     }
@@ -65,13 +63,16 @@ impl Bottleneck {
     /// consumer's capacity are so close to those that they would read as a contradiction.
     fn with_measured_rates(&self, run: &Run) -> Option<String> {
         let HotKey { key, partition } = self.hot_key.as_ref()?;
-        let view = run.world().on(self.topic, self.group).view();
-        let row = view.partitions.get(usize::from(*partition))?;
-        // Only the topic's own producers are measured, so the rate misses what a stream application writes.
-        if row.in_per_s <= row.out_per_s {
+        let rates = run
+            .world()
+            .on(self.topic, self.group)
+            .progress()
+            .get(usize::from(*partition))?
+            .rates;
+        if rates.trend != Some(LagTrend::Grows) {
             return None;
         }
-        let [arriving, processed] = [row.in_per_s, row.out_per_s].map(|rate| two_digits_rounded(rate.into()));
+        let [arriving, processed] = [rates.in_per_s, rates.out_per_s].map(two_digits_rounded);
         Some(format!(
             "{key} is hot. P{partition} gets {arriving} a second, and {processed} are processed"
         ))

@@ -121,7 +121,7 @@ pub(super) fn backlog(focus: Focus, view: &ClusterView, role: ConsumerRole, id: 
             .map_or(0, |partition| partition.waiting);
     }
     match view.partitions.get(usize::from(id.index)) {
-        Some(partition) if Some(id.topic) == focus.topic_id() => partition.unprocessed,
+        Some(partition) if Some(id.topic) == focus.topic_id() => partition.progress.waiting,
         _ => 0,
     }
 }

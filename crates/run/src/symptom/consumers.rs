@@ -1,9 +1,8 @@
 //! Symptoms on the way from the log to the application.
 
 use super::{Observed, Severity, Symptom, SymptomKind, partitions_with, process_symptom, records_wait};
-use crate::projections::watch::LagTrend;
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, GroupView};
+use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, GroupView, LagTrend};
 use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::{GroupHistory, SpanEnd};
 
@@ -14,9 +13,6 @@ const REBALANCE_US: Micros = 6_000_000;
 /// The longest normal duration of a rebalance with KIP-848. Each step waits for a heartbeat, and heartbeats are less
 /// frequent.
 const RECONCILE_US: Micros = 16_000_000;
-
-/// The smallest lag that counts as growing. After a truncation, the trend can be that of records that are gone.
-const MIN_GROWING_LAG: u64 = 5;
 
 /// Adds the symptoms of the shown group and its consumers to `list`.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
@@ -44,7 +40,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
 fn unprocessed(observed: &Observed, partitions: &[u16]) -> u64 {
     let known = partitions.iter();
     let known = known.filter_map(|index| observed.view.partitions.get(usize::from(*index)));
-    known.map(|partition| partition.unprocessed).sum()
+    known.map(|partition| partition.progress.waiting).sum()
 }
 
 /// Returns the symptom of a consumer that is down or hangs, as long as it is still a member of `group`.
@@ -174,26 +170,21 @@ fn is_still_read(view: &ClusterView, index: u16) -> bool {
 
 /// Adds a symptom for each partition with a lasting lag, which says whether the lag grows, stays or drains.
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
-    let Some(topic) = observed.focus.topic_id() else { return };
-    let view = observed.view;
-    let watch = observed.watch();
-    for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
-        let index = partition.index;
-        let records = partition.unprocessed;
-        // The trend may remain after a truncation or a reset has taken the backlog away.
-        if records == 0 {
-            continue;
-        }
-        let owner = of_group.owner.map(NodeId::Consumer);
-        let trend = watch.lag_trend(topic.partition_at(index), observed.focus.group);
-        let (kind, severity, verb) = match trend {
-            // Likewise, a tiny lag that seems to grow may have the trend of truncated records.
-            Some(LagTrend::Grows) if records < MIN_GROWING_LAG => continue,
+    for progress in observed
+        .view
+        .group
+        .partitions
+        .iter()
+        .filter(|progress| progress.has_started())
+    {
+        let index = progress.partition;
+        let records = progress.waiting;
+        let owner = progress.owner.map(NodeId::Consumer);
+        let (kind, severity, verb) = match progress.rates.trend {
             None => continue,
             Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),
-            // The trend is that of the last seconds. Without an owner, nothing is read now.
-            Some(LagTrend::Drains) if owner.is_some() => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
-            Some(LagTrend::Stays | LagTrend::Drains) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
+            Some(LagTrend::Stays) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
+            Some(LagTrend::Drains) => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
         };
         // While a new group hands out its partitions for the first time, a lag is expected.
         if owner.is_none() && is_forming(observed) {

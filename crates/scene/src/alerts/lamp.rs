@@ -49,7 +49,10 @@ impl Lamp {
             AlertMetric::AtMinIsr => row.at_min_isr && !row.offline,
             AlertMetric::UnderMinIsr => row.under_min_isr && !row.offline,
             AlertMetric::Offline => row.offline,
-            AlertMetric::Lag => row.lag >= focus.setup().systems.alert_lag,
+            AlertMetric::Lag => row
+                .progress
+                .committed_lag
+                .is_some_and(|lag| lag >= focus.setup().systems.alert_lag),
             AlertMetric::Disk => false,
         };
         let rows = view.partitions.iter().filter(is_counted);

@@ -282,7 +282,13 @@ mod tests {
             run.act(parse_action(action).unwrap()).unwrap();
             run.advance_to(run.now() + 500_000, || true);
         }
-        let lag = run.focus().view().partitions.iter().map(|row| row.lag).sum();
+        let lag = run
+            .focus()
+            .view()
+            .partitions
+            .iter()
+            .filter_map(|row| Some(row.progress.committed_lag?.offsets()))
+            .sum();
         let table = Comparison::from_runs(&run, &run);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
     }

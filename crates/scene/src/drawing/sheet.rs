@@ -210,7 +210,7 @@ impl<'r> Sheet<'r> {
             .view
             .partitions
             .iter()
-            .map(|partition| partition.in_per_s)
+            .map(|partition| partition.sent_per_s)
             .sum();
         let rate = self.focus.rate().max(self.run.coming_rate());
         self.follows_each_record = !self.is_too_fast(rate.max(measured / 2));

@@ -71,7 +71,7 @@ pub fn resolve_highlights(
     producer: &ProducerConfig,
     (texts, palette): (&Dictionary, &Palette),
 ) -> Highlights {
-    let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
+    let partitions = view.routing.partitions;
     let index_of = |partition: &lesson::PartitionRef| partition.index(partitions, producer);
     let mut highlights = Highlights::default();
     for Pointer { target, label, during } in pointers {

@@ -8,7 +8,7 @@ use crate::target::Target;
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::command::ProcessFault;
-use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionProgress, PartitionView};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
@@ -142,9 +142,13 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
     let owner = view.consumers.iter().find(|one| one.node.number() == consumer)?;
     let seek = |to| Command::Seek { consumer, to };
     let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
-    for owned in owner.owned.iter().take(MAX_ROWS) {
-        let partition = owned.partition;
-        let offset = owned.processed.saturating_sub(10);
+    let owned = view
+        .group
+        .partitions
+        .iter()
+        .filter(|row| row.owner == Some(owner.node.number()));
+    for (partition, next) in owned.filter_map(|row| Some((row.partition, row.next?))).take(MAX_ROWS) {
+        let offset = next.saturating_sub(10);
         entries.push(entry(
             format!("Ten records back in P{partition}"),
             format!("seek(P{partition}, {}): it processes them again.", grouped(offset.0)),
@@ -253,7 +257,7 @@ fn group_summary(group: &GroupView) -> String {
     } else {
         group.state
     };
-    let lag: u64 = group.partitions.iter().map(|part| part.lag).sum();
+    let lag = PartitionProgress::total_committed_lag(&group.partitions);
     format!(
         "{state}, consumers: {}, committed lag: {}.",
         group.members,
@@ -308,15 +312,10 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
 /// or no committed offset.
 fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let partition = row.index;
-    if row.lag == 0 {
-        return None;
-    }
-    let offset = row.committed? + 1;
+    let lag_after = row.progress.committed_lag?.offsets().checked_sub(1)?;
+    let offset = row.progress.committed? + 1;
     let title = format!("P{partition} to offset {}", grouped(offset.0));
-    let note = format!(
-        "One record is skipped, committed lag {}.",
-        compact_down(row.lag.saturating_sub(1))
-    );
+    let note = format!("One record is skipped, committed lag {}.", compact_down(lag_after));
     Some(reset(view, &title, note, ResetTo::Offset { partition, offset }))
 }
 

@@ -1,7 +1,7 @@
 //! The group's lag by partition: records in, records out, and the expected time until the lag is gone.
 
 use crate::drains;
-use partitura_engine::observe::{Drain, DrainTime, NoDrainReason};
+use partitura_engine::observe::{DrainTime, NoDrainReason, PartitionProgress};
 use partitura_format::{grouped, round_to_digits, time_up};
 
 /// A row of the lag table.
@@ -9,9 +9,9 @@ use partitura_format::{grouped, round_to_digits, time_up};
 pub struct LagRow {
     /// The partition, such as `P3`, or `group` for the sum.
     pub name: String,
-    /// Records that the group has not committed yet.
+    /// The committed lag, in offsets.
     pub lag: String,
-    /// Records produced per second.
+    /// Records that arrive per second.
     pub in_per_s: String,
     /// Records processed per second.
     pub out_per_s: String,
@@ -22,19 +22,19 @@ pub struct LagRow {
 }
 
 impl LagRow {
-    /// Formats a row of the lag table from a lag, the rates of writing and processing, and the time until the lag is
-    /// gone.
-    fn new(name: String, (lag, in_per_s, out_per_s): (u64, u64, f64), when: DrainTime) -> Self {
+    /// Formats the row that sums these partitions. It is done when the last of them is.
+    fn new(name: String, all: &[PartitionProgress]) -> Self {
+        let when = drains::longest(all.iter().map(|progress| progress.drain));
+        let has_log = all.iter().any(|progress| progress.committed_lag.is_some());
         Self {
             name,
-            lag: grouped(lag),
-            in_per_s: grouped(in_per_s),
-            // A slow consumer keeps its decimals, so that it does not seem to stand still.
-            out_per_s: if out_per_s < 1.0 {
-                round_to_digits(out_per_s, 2).to_string()
+            lag: if has_log {
+                grouped(PartitionProgress::total_committed_lag(all))
             } else {
-                grouped(out_per_s.round() as u64)
+                "–".to_owned()
             },
+            in_per_s: rate(all.iter().map(|progress| progress.rates.in_per_s).sum()),
+            out_per_s: rate(all.iter().map(|progress| progress.rates.out_per_s).sum()),
             gone: match when {
                 DrainTime::Empty => "–".to_owned(),
                 DrainTime::In(us) => time_up(us),
@@ -48,30 +48,27 @@ impl LagRow {
     }
 }
 
+/// Formats a rate. A slow one keeps its decimals, so that it does not seem to stand still.
+fn rate(per_s: f64) -> String {
+    if per_s < 1.0 {
+        round_to_digits(per_s, 2).to_string()
+    } else {
+        grouped(per_s.round() as u64)
+    }
+}
+
 /// Returns the rows of the lag table, one per partition.
 #[must_use]
-pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
-    let row = |drain: &Drain| {
-        let metrics = (drain.lag, drain.in_per_s.into(), drain.out_per_s);
-        LagRow::new(format!("P{}", drain.partition), metrics, drain.when)
-    };
-    drains.iter().map(row).collect()
+pub fn rows(all: &[PartitionProgress]) -> Vec<LagRow> {
+    let row = |one: &[PartitionProgress]| LagRow::new(format!("P{}", one[0].partition), one);
+    all.chunks(1).map(row).collect()
 }
 
 /// The sum of all partitions. The group catches up when its last partition does. If one partition never does, the sum
 /// says `never`, without a reason.
 #[must_use]
-pub fn sum(all: &[Drain]) -> LagRow {
-    let mut lag = 0;
-    let mut in_per_s = 0;
-    let mut out_per_s = 0.0;
-    for drain in all {
-        lag += drain.lag;
-        in_per_s += u64::from(drain.in_per_s);
-        out_per_s += drain.out_per_s;
-    }
-    let when = drains::longest(all.iter().map(|drain| drain.when));
-    let row = LagRow::new("group".to_owned(), (lag, in_per_s, out_per_s), when);
+pub fn sum(all: &[PartitionProgress]) -> LagRow {
+    let row = LagRow::new("group".to_owned(), all);
     LagRow { reason: None, ..row }
 }
 
@@ -91,10 +88,10 @@ pub fn remedy(why: NoDrainReason) -> &'static str {
 
 /// Returns the remedies for all lags in `all` that never drain, without duplicates.
 #[must_use]
-pub fn remedies(all: &[Drain]) -> Vec<&'static str> {
+pub fn remedies(all: &[PartitionProgress]) -> Vec<&'static str> {
     let mut remedies = Vec::new();
-    for drain in all {
-        if let DrainTime::Never(why) = drain.when
+    for progress in all {
+        if let DrainTime::Never(why) = progress.drain
             && !remedies.contains(&remedy(why))
         {
             remedies.push(remedy(why));
@@ -106,22 +103,13 @@ pub fn remedies(all: &[Drain]) -> Vec<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn drain(partition: u16, lag: u64, when: DrainTime) -> Drain {
-        Drain {
-            partition,
-            lag,
-            in_per_s: 90,
-            out_per_s: 60.0,
-            when,
-        }
-    }
+    use crate::playing::progress as drain;
 
     #[test]
     fn the_group_catches_up_when_its_last_partition_does() {
         let quick = drain(0, 10, DrainTime::In(2_000_000));
         let slow = drain(1, 400, DrainTime::In(9_000_000));
-        let total = sum(&[quick, slow]);
+        let total = sum(&[quick.clone(), slow.clone()]);
         assert_eq!((total.lag.as_str(), total.gone.as_str()), ("410", "9 s"));
         assert_eq!((total.in_per_s.as_str(), total.out_per_s.as_str()), ("180", "120"));
         let stuck = drain(2, 5, DrainTime::Never(NoDrainReason::NotFaster));
@@ -131,7 +119,7 @@ mod tests {
 
     #[test]
     fn every_reason_has_a_text_and_each_remedy_is_listed_once() {
-        let all: Vec<Drain> = [
+        let all: Vec<PartitionProgress> = [
             NoDrainReason::NoLeader,
             NoDrainReason::NoOwner,
             NoDrainReason::Stalled,

@@ -2,7 +2,8 @@
 
 use super::layout::{self, Curves};
 use crate::panel::events::event_text;
-use partitura_engine::base::Micros;
+use partitura_engine::apps::application::ConsumerRole;
+use partitura_engine::base::{Micros, OffsetSpan};
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::IntendedSymptom;
 use partitura_run::history::Mark;
@@ -22,7 +23,7 @@ pub struct TimelineScene {
     pub digest: u64,
     /// The recent throughput, in records per second.
     pub per_second: u64,
-    /// The lag of the shown group, in records. `None` if it is unused, so that no record waits for it.
+    /// The committed lag of the shown group. `None` if it is unused, so that no record waits for it.
     pub lag: Option<u64>,
     /// The latest event as a sentence.
     pub last_event: String,
@@ -92,7 +93,8 @@ impl TimelineScene {
             events: focus.trace().count(),
             digest: focus.trace().digest(),
             per_second: run.projections().history.recent_per_second(now),
-            lag: (!focus.is_unused_group()).then(|| run.projections().lag()),
+            lag: (!focus.is_unused_group())
+                .then(|| focus.committed_lags(ConsumerRole::Main).map(OffsetSpan::offsets).sum()),
             last_event: last_event.map(|event| event_text(event, run)).unwrap_or_default(),
             now_us: now,
             span_us,

@@ -17,7 +17,7 @@ use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind;
 use partitura_scene::choices::Choices;
 use partitura_scene::destination::Destination;
-use partitura_scene::drawing::{DrawingRequest, ViewState};
+use partitura_scene::drawing::{DrawingRequest, Hotspot, ViewState};
 use partitura_scene::lesson::still::USUAL_SIZE;
 use partitura_scene::menu::{MenuAction, menu_of};
 use partitura_scene::panel::result::{LINES, metrics};
@@ -136,6 +136,7 @@ impl Comparison {
         let shown = ShownRun::from_playback(playback, Side::Left, may_point, &ShownRun::default());
         let focus = playback.run().focus();
         self.now_us = focus.now();
+        self.lags(playback, &shown, events);
         let Some(backlogs) = logs::read(focus, events) else {
             return;
         };
@@ -155,12 +156,24 @@ impl Comparison {
         self.headline(&moment);
     }
 
-    fn equal(&mut self, name: &'static str, shown: u64, counted: u64) {
+    /// Compares only the lags.
+    pub(super) fn compare_lags(&mut self, playback: &Playback, events: &EventCounts) {
+        let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
+        self.now_us = playback.run().now();
+        self.lags(playback, &shown, events);
+    }
+
+    /// Counts how often a circumstance was met, to show that the storms reach it.
+    pub(super) fn cover(&mut self, name: &'static str, is_met: bool) {
+        self.coverage.entry(name).or_default().applied += u64::from(is_met);
+    }
+
+    pub(super) fn equal(&mut self, name: &'static str, shown: u64, counted: u64) {
         self.within(name, shown, counted..=counted);
     }
 
     /// Records a mismatch, unless the `shown` number is within the `counted` range. Keeps only the first for each name.
-    fn within(&mut self, name: &'static str, shown: u64, counted: RangeInclusive<u64>) {
+    pub(super) fn within(&mut self, name: &'static str, shown: u64, counted: RangeInclusive<u64>) {
         self.coverage.entry(name).or_default().applied += u64::from(*counted.start() > 0);
         if !counted.contains(&shown) && !self.mismatches.iter().any(|known| known.starts_with(name)) {
             let at = format_seconds(self.now_us);
@@ -337,18 +350,7 @@ impl Comparison {
 
     /// Draws *Flow*, and checks the counters and tiles of the retry topics and the DLQ.
     fn flow(&mut self, moment: &Moment) {
-        let Some(view) = DrawnView::of(ViewId::Flow) else {
-            return;
-        };
-        let request = DrawingRequest {
-            run: moment.playback.run(),
-            style: Style::from_playback(moment.playback),
-            shown: &moment.shown,
-            size: USUAL_SIZE,
-            choices: &Choices::default(),
-            wants_description: false,
-        };
-        let hotspots = view.draw(request, &mut ViewState::default()).hotspots;
+        let hotspots = flow_hotspots(moment.playback, &moment.shown);
 
         for role in moment.focus.group().side_roles() {
             // The numbers are read from the tooltip of each strip, which begins with its topic's name.
@@ -416,11 +418,25 @@ impl Comparison {
 }
 
 /// Returns the number that stands before `words` in `text`, or 0 if there is none.
-fn number_before(words: &str, text: &str) -> u64 {
+pub(super) fn number_before(words: &str, text: &str) -> u64 {
     let before = text.split_once(words).map_or("", |(before, _)| before);
     before
         .rsplit(' ')
         .next()
-        .and_then(|number| number.parse().ok())
+        .and_then(|number| number.replace('\u{202f}', "").parse().ok())
         .unwrap_or(0)
+}
+
+/// Draws *Flow*, and returns the parts that have a tooltip.
+pub(super) fn flow_hotspots(playback: &Playback, shown: &ShownRun) -> Vec<Hotspot> {
+    let request = DrawingRequest {
+        run: playback.run(),
+        style: Style::from_playback(playback),
+        shown,
+        size: USUAL_SIZE,
+        choices: &Choices::default(),
+        wants_description: false,
+    };
+    let view = DrawnView::of(ViewId::Flow).expect("invariant flow-is-drawn");
+    view.draw(request, &mut ViewState::default()).hotspots
 }

@@ -141,7 +141,7 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
 }
 
 /// Returns the next offset to process of each live consumer that believes it owns the partition. A new owner has none.
-fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
+pub(super) fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
     focus
         .consumers_of(group)
         .filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)))

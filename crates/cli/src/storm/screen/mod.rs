@@ -6,6 +6,7 @@
 
 mod compare;
 mod events;
+mod lags;
 mod logs;
 #[cfg(test)]
 mod tests;
@@ -17,7 +18,7 @@ pub(super) use events::EventCounts;
 pub(super) use logs::read as read_backlogs;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
-use partitura_invariants::storm::StormOutcome;
+use partitura_invariants::storm::{REMOVALS_TOPIC, StormOutcome};
 use partitura_invariants::{Coverage, Storm};
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
@@ -43,10 +44,16 @@ struct Checked {
 /// Plays a storm, and reports wrong numbers as a violation of `screen-matches-logs`. Then presses random buttons on the
 /// stage, and reports a false sentence as a violation of `headline-is-true`.
 pub(super) fn play(storm: &Storm) -> StormOutcome {
-    let checked = check(Scenario {
+    let scenario = Scenario {
         until_us: storm.calm_us + CALM_US,
         ..storm.scenario(None)
-    });
+    };
+    let of_removals = check_topic_of_removals(&scenario);
+    let mut checked = check(scenario);
+    if let Some(of_removals) = of_removals {
+        checked.coverage.extend(of_removals.coverage);
+        checked.mismatches.extend(of_removals.mismatches);
+    }
 
     let world = checked.playback.run().world();
     let problem = (!checked.mismatches.is_empty()).then(|| checked.mismatches.join("\n"));
@@ -65,8 +72,23 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
 /// Plays the scenario in small steps, counts its events independently, and regularly compares the counts with the
 /// numbers on the screen.
 fn check(scenario: Scenario) -> Checked {
-    let steps = scenario.until_us / STEP_US;
-    let mut playback = open(scenario);
+    check_shown(open(scenario), Comparison::compare)
+}
+
+/// Compares the lags of the topic that is compacted, cut and deleted, if the storm has one.
+fn check_topic_of_removals(scenario: &Scenario) -> Option<Checked> {
+    scenario.setup.find_topic(REMOVALS_TOPIC)?;
+    let mut playback = open(scenario.clone());
+    playback.execute(Intent::Show(Selection {
+        topic: Some(REMOVALS_TOPIC.to_owned()),
+        group: None,
+    }));
+    finish_seek(&mut playback);
+    Some(check_shown(playback, Comparison::compare_lags))
+}
+
+fn check_shown(mut playback: Playback, compare: fn(&mut Comparison, &Playback, &EventCounts)) -> Checked {
+    let steps = playback.run().scenario().until_us / STEP_US;
     let mut events = EventCounts::default();
     let mut comparison = Comparison::default();
 
@@ -75,7 +97,7 @@ fn check(scenario: Scenario) -> Checked {
         finish_seek(&mut playback);
         events.catch_up(playback.run().focus());
         if step % STEPS_PER_COMPARISON == 0 {
-            comparison.compare(&playback, &events);
+            compare(&mut comparison, &playback, &events);
         }
     }
     Checked {

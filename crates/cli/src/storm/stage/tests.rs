@@ -2,6 +2,7 @@
 
 use super::{Session, play};
 use partitura_engine::base::{BrokerId, Micros, SECOND};
+use partitura_engine::observe::LagTrend;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
 use partitura_run::free_mode::FREE_MODE;
@@ -163,7 +164,11 @@ fn a_lag_that_retention_has_deleted_has_not_caught_up() {
         @484=cut:b3:p,c,s;@484.2=key:salt:6:anna";
     let mut session = Session::open(link, 493_700_000).unwrap();
     session.watch(SECOND / 2).unwrap();
-    assert!(session.playback.run().focus().view().partitions[1].deleted_ahead > 0);
+    assert!(
+        session.playback.run().focus().view().partitions[1]
+            .progress
+            .has_deleted_ahead
+    );
     assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
 }
 
@@ -174,7 +179,9 @@ fn a_partition_that_its_owner_gets_back_does_not_fall_behind() {
         @49.1=rate:176;@49.1=keys:hot:80;@64.1=crash:b2";
     let mut session = Session::open(link, 71_100_000).unwrap();
     session.watch(4 * SECOND).unwrap();
-    assert_eq!(session.line().badges[1].label, "P1 falls behind");
+    let progress = session.playback.run().focus().progress();
+    let grows = [0, 1].map(|index| progress[index].rates.trend == Some(LagTrend::Grows));
+    assert_eq!(grows, [false, true]);
 }
 
 #[test]
@@ -198,7 +205,7 @@ fn a_lag_that_the_group_has_skipped_after_retention_has_not_caught_up() {
     );
     let session = Session::open(&link, 35 * SECOND).unwrap();
     let hot = &session.playback.run().focus().view().partitions[1];
-    assert!(hot.unprocessed < 10 && hot.deleted_ahead == 0, "{hot:?}");
+    assert!(hot.progress.waiting < 10 && !hot.progress.has_deleted_ahead, "{hot:?}");
     assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
 }
 

@@ -120,7 +120,7 @@ impl FormattedRecord {
 
 fn text(call: &Call, value: Option<ValueId>) -> Option<String> {
     value
-        .filter(|value| *value != ValueId::NULL)
+        .filter(|value| !value.is_null())
         .map(|value| call.world().dictionary().value_text(value).to_owned())
 }
 

@@ -14,6 +14,8 @@ use std::ops::Range;
 pub struct ConsoleConsumerOptions {
     /// The number of records after which the console consumer exits (`--max-messages`).
     pub max_messages: u64,
+    /// Whether the tool counts all records of a poll before it compares with `max_messages`, as the performance test does.
+    pub takes_whole_polls: bool,
     /// The partition and start offset from `--partition` and `--offset`. If set, the consumer joins no group.
     pub assigned: Option<(PartitionId, SeekTo)>,
     /// Whether the console consumer's group is part of the setup. Only then do its records count in the metrics.
@@ -73,8 +75,13 @@ impl ConsumerApp {
     /// seeks back to the first record that it has not printed; here `poll()` just returns no more.
     #[inline]
     pub(super) fn left_to_print(&self) -> u64 {
-        let printing = self.config.printing.as_ref();
-        printing.map_or(u64::MAX, |printing| printing.max_messages - self.printer.count)
+        let Some(printing) = &self.config.printing else {
+            return u64::MAX;
+        };
+        match printing.max_messages.saturating_sub(self.printer.count) {
+            1.. if printing.takes_whole_polls => u64::MAX,
+            left => left,
+        }
     }
 
     /// Prints the polled records. They take no time, and none of them fails.

@@ -8,11 +8,14 @@ use super::ConsumerApp;
 use super::processing::CurrentRecord;
 use crate::apps::application::{RedriveRequest, RedrivenOffsets};
 use crate::apps::ctx::AppCtx;
-use crate::base::{Micros, Offset, OffsetAndMetadata, PartitionId, ShortMap};
+use crate::base::{Micros, Offset, OffsetAndMetadata, PartitionId, SECOND, ShortMap};
 use crate::client::consumer::OwnedPartition;
 use crate::local_call::Destination;
 use crate::log::RetryHeaders;
 use crate::trace::Fact;
+
+/// How long a request waits for dead letters beyond the end of the log. They may still be replicated, or be lost.
+const GIVE_UP_US: Micros = 10 * SECOND;
 
 /// The redrive in progress.
 #[derive(Debug, Clone, Default)]
@@ -129,6 +132,12 @@ impl ConsumerApp {
             };
             redrive.requests.retain(|request| !is_done(request));
         }
+        // A truncation or a deletion can take the requested offsets away, so that the position never gets there.
+        redrive.requests.retain(|request| {
+            let has_no_more = self.consumer.current_lag(request.partition) == Some(0)
+                || self.consumer.knows_as_deleted(request.partition.topic);
+            !has_no_more || ctx.now() < request.at_us + GIVE_UP_US
+        });
         self.is_redriving()
     }
 

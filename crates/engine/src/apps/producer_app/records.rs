@@ -183,7 +183,7 @@ impl ProducerApp {
 
 /// Creates a record whose value size is the length of its text. The sequence number is not assigned yet.
 pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueId>, ctx: &Ctx) -> PendingSend {
-    let text = value.filter(|value| *value != ValueId::NULL);
+    let text = value.filter(|value| !value.is_null());
     let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());
     let record = Record {
         key,

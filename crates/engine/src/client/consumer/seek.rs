@@ -92,6 +92,7 @@ impl Consumer {
             owned.position_state = PositionState::Unknown;
             owned.had_position = false;
             owned.owes_commit = false;
+            owned.knows_end = false;
         }
     }
 }

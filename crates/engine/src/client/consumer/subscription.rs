@@ -111,6 +111,11 @@ impl Consumer {
         owes
     }
 
+    /// Whether the consumer's metadata says that a topic was deleted.
+    pub(crate) fn knows_as_deleted(&self, topic: crate::base::TopicId) -> bool {
+        self.metadata.image().is_some_and(|image| image.is_deleted(topic))
+    }
+
     /// Returns the partition's lag (`currentLag()`): from the position to the high watermark, or to the last stable
     /// offset with `read_committed`. `None` if the partition is not owned, has no position, or was not fetched yet.
     #[must_use]

@@ -254,6 +254,11 @@ impl Producer {
         self.metadata.partitions()
     }
 
+    /// When the producer asks for metadata next, at the latest.
+    pub(crate) fn metadata_due_us(&self) -> Option<Micros> {
+        self.metadata.refresh.due()
+    }
+
     /// The last record that was sent.
     #[must_use]
     pub fn last_sent(&self) -> Option<LastSent> {

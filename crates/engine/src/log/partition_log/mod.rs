@@ -5,6 +5,7 @@ use super::page_cache::PageCache;
 use super::{Batch, DeletedSegment, Indexes, LeaderEpochs, LogConfig, LogEntry, ProducerStates, Segment, Timestamp};
 use crate::base::{LeaderEpoch, Micros, Offset};
 use crate::log::EpochEnd;
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -132,6 +133,19 @@ impl Log {
             return (self.end - self.start).offsets();
         }
         self.entries.record_count_from(self.start)
+    }
+
+    /// Counts the records at these offsets. Markers and gaps are none, and with `skips_aborted` nor are aborted records.
+    pub fn records_in(&self, offsets: Range<Offset>, skips_aborted: bool) -> u64 {
+        let (from, to) = (offsets.start.max(self.start), offsets.end.min(self.end));
+        if from >= to || (from >= self.gaps_before && !self.may_have_markers) {
+            return to.since(from).offsets();
+        }
+        let entries = self.entries_between(from, to);
+        let counted = entries.filter(|entry| !(skips_aborted && self.is_aborted(entry)));
+        counted
+            .map(|entry| (entry.index_of(to) - entry.index_of(from)) as u64)
+            .sum()
     }
 
     /// How often retention or compaction has changed the log.

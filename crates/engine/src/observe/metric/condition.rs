@@ -92,6 +92,12 @@ impl Condition {
         })
     }
 
+    /// The metric that is compared.
+    #[must_use]
+    pub fn metric(&self) -> &'static Metric {
+        self.metric
+    }
+
     /// The current value of the metric.
     #[must_use]
     pub fn value(&self, focus: Focus) -> u64 {

@@ -7,7 +7,7 @@ use crate::base::{BrokerId, KeyId, Micros, OffsetSpan, System};
 use crate::command::Region;
 use crate::log::Record;
 use crate::observe::{
-    ClusterView, Drain, DrainTime, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
+    ClusterView, DrainTime, EffectMetrics, LagTrend, PartitionProgress, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
 use crate::sim::{Focus, MirroringCounts, ProcessState};
@@ -71,7 +71,7 @@ impl<'w> Readings<'w> {
             (Some(partition), _) => MetricSubject::Partition(partition),
             (None, Some(key)) if by_key => MetricSubject::Key(self.focus.dictionary().find_key(key)),
             (None, Some(key)) => {
-                let partitions = self.focus.topic().partitions.max(self.focus.partition_count());
+                let partitions = self.focus.key_routing().partitions;
                 MetricSubject::Partition(self.focus.topic().producer.partition_of(key, partitions))
             }
             (None, None) => MetricSubject::Run,
@@ -174,13 +174,6 @@ impl Readings<'_> {
             MetricSubject::Partition(_) | MetricSubject::Key(_) => self.partition().and_then(|row| row.heat_permille),
         };
         heat.map(u64::from)
-    }
-
-    /// Whether a partition has an elected leader that runs and knows that it leads.
-    #[must_use]
-    pub fn has_leader(&self, partition: u16) -> bool {
-        let mut replicas = self.view().replicas.iter();
-        replicas.any(|replica| replica.partition == partition && self.leads(replica))
     }
 
     /// Returns the leader replicas of the selected partitions. Excludes a stale leader that has not yet learned of its
@@ -302,14 +295,14 @@ impl Readings<'_> {
         (sent().max().unwrap_or(0), sent().sum(), sent().count() as u64)
     }
 
-    pub(super) fn drains(&self) -> impl Iterator<Item = Drain> {
-        let drains = self.focus.drain().into_iter();
-        drains.filter(move |drain| self.is_selected(drain.partition))
+    /// Counts the selected partitions whose lag has this trend.
+    pub(super) fn with_trend(&self, trend: LagTrend) -> u64 {
+        self.group().filter(|row| row.rates.trend == Some(trend)).count() as u64
     }
 
     /// Returns the longest time until a partition's lag reaches zero. Ignores partitions whose lag never will.
     pub(super) fn longest_drain_us(&self) -> Option<Micros> {
-        let finite = self.drains().filter_map(|drain| match drain.when {
+        let finite = self.group().filter_map(|row| match row.drain {
             DrainTime::In(us) => Some(us),
             DrainTime::Empty | DrainTime::Never(_) => None,
         });
@@ -327,13 +320,13 @@ impl Readings<'_> {
     }
 
     /// Returns the progress of the group in focus in each selected partition.
-    pub(super) fn group(&self) -> impl Iterator<Item = &GroupPartitionView> {
+    pub(super) fn group(&self) -> impl Iterator<Item = &PartitionProgress> {
         let partitions = self.view().group.partitions.iter();
         partitions.filter(move |row| self.is_selected(row.partition))
     }
 
     /// Returns the progress of the topic's other groups in each selected partition.
-    pub(super) fn other_groups(&self) -> impl Iterator<Item = &GroupPartitionView> {
+    pub(super) fn other_groups(&self) -> impl Iterator<Item = &PartitionProgress> {
         let view = self.view();
         // Groups that read retries or dead letters come last. They have no offsets in this topic.
         let of_topic = view.groups.iter().take(self.focus.groups().count());

@@ -7,9 +7,10 @@
 use super::readings::runs;
 use super::{Better, Compared, Metric, MetricScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerMetrics as Metrics, Service};
+use crate::base::Offset;
 use crate::base::{NodeId, System};
 use crate::command::Region;
-use crate::observe::DrainTime;
+use crate::observe::{DrainTime, LagTrend, PartitionProgress};
 use crate::sim::{AlertMetric, BrokerRestartState, World};
 use crate::trace::DeliveryOutcome::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, SlowestAck};
@@ -57,16 +58,19 @@ metrics! { |s|
     longest_latency_ms (Run, Ms) "longest time from send() to the end of processing so far" = s.percentile_us(1_000);
     latency_us (Run, Us) "average time from send() to the end of processing"
         = s.reads().latency_sum_us.checked_div(s.reads().processed);
-    lag (RunOrPartition) "records that the group has not committed yet"
-        [LOAD "committed lag" Less] = s.partitions(|row| row.lag);
+    lag (RunOrPartition) "offsets between the group's committed offset and the high watermark"
+        [LOAD "committed lag" Less] = PartitionProgress::total_committed_lag(s.group());
     lag_ms (RunOrPartition, Ms) "age of the oldest record that the group has not committed"
-        = s.group().map(|row| row.lag_us).max();
-    unprocessed (RunOrPartition) "committed records that the group has not processed yet"
-        = s.partitions(|row| row.unprocessed);
-    drain_ms (RunOrPartition, Ms) "when the lag is gone at the rates of the last seconds; of the run: the longest. \
+        = s.group().filter_map(|row| row.lag_us).max();
+    unprocessed (RunOrPartition) "records below the high watermark that the group has yet to process"
+        = s.group().map(|row| row.waiting).sum::<u64>();
+    lag_grows (RunOrPartition) "partitions in which the group falls behind" = s.with_trend(LagTrend::Grows);
+    lag_stays (RunOrPartition) "partitions in which the group stays behind" = s.with_trend(LagTrend::Stays);
+    lag_shrinks (RunOrPartition) "partitions in which the group catches up" = s.with_trend(LagTrend::Drains);
+    drain_ms (RunOrPartition, Ms) "when the lag is gone at the present rates; of the run: the longest. \
         Partitions whose lag does not shrink count only in never_drains" = s.longest_drain_us();
-    never_drains (RunOrPartition) "partitions whose lag does not shrink at the rates of the last seconds"
-        = s.drains().filter(|drain| matches!(drain.when, DrainTime::Never(_))).count() as u64;
+    never_drains (RunOrPartition) "partitions whose lag does not shrink at the present rates"
+        = s.group().filter(|row| matches!(row.drain, DrainTime::Never(_))).count() as u64;
     backlog (Run) "records that wait in front of send(), because it blocks or the application limits itself"
         [LOAD "waiting at source" Less] = s.view().producers.iter().map(|producer| producer.backlog).sum::<u64>();
     dropped (Run) "records that did not fit in the queue at the source" = s.writes().dropped;
@@ -177,7 +181,7 @@ metrics! { |s|
     log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
         = s.logs(|leader| leader.log().bytes());
     only_in_memory (RunOrPartition) "records of the leader's log that are not on its disk yet"
-        = s.logs(|leader| (leader.log().end() - leader.log().on_disk(s.focus.now())).offsets());
+        = s.logs(|leader| leader.log().records_in(leader.log().on_disk(s.focus.now())..Offset::MAX, false));
     events (Run) "events of the trace" = s.focus.trace().count();
     producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
     refused_requests (Run) "refused requests of administrators, for all topics" = s.focus.refused_requests();
@@ -218,8 +222,8 @@ metrics! { |s|
             members.map(|consumer| consumer.owned.len() as u64).sum::<u64>()
         };
     groups (Run) "groups that have a member" = s.view().groups.iter().filter(|group| group.members > 0).count() as u64;
-    lag_elsewhere (RunOrPartition) "records between the committed offsets of the other groups and the high watermarks"
-        = s.other_groups().map(|row| row.lag).sum::<u64>();
+    lag_elsewhere (RunOrPartition) "offsets between the committed offsets of the other groups and the high watermarks"
+        = PartitionProgress::total_committed_lag(s.other_groups());
     processed_elsewhere (Run) "records that consumers of other groups have processed"
         = s.view().groups.iter().map(|group| group.processed).sum::<u64>() - s.reads().processed;
 
@@ -240,9 +244,9 @@ metrics! { |s|
     partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;
     log_end (Partition) "the leader's log end offset" = s.leaders().next().map(|replica| replica.log_end.0);
     high_watermark (Partition) "the leader's high watermark" = s.leaders().next().map(|replica| replica.high_watermark.0);
-    uncommitted (RunOrPartition) "records between high watermark and log end, at the leaders"
+    uncommitted (RunOrPartition) "offsets between high watermark and log end, at the leaders"
         = s.leaders().map(|replica| replica.log_end.since(replica.high_watermark).offsets()).sum::<u64>();
-    followers_behind (RunOrPartition) "records that the slowest follower is behind its leader" = s.followers_behind();
+    followers_behind (RunOrPartition) "offsets that the slowest follower is behind its leader" = s.followers_behind();
     in_sync (RunOrPartition) "replicas in the ISR, leaders included" = s.partitions(|row| row.isr.len() as u64);
     eligible (RunOrPartition) "replicas outside the ISR that may lead (KIP-966)"
         = s.partitions(|row| row.elr.len() as u64);

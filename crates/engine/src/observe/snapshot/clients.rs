@@ -30,9 +30,6 @@ impl Focus<'_> {
                 subject: last.subject,
                 partition: u16::try_from(last.partition).unwrap_or(u16::MAX),
             }),
-            known_partitions: u16::try_from(producer.known_partitions())
-                .ok()
-                .filter(|count| *count > 0),
             buffered_bytes: producer.buffered_bytes(),
             throttled_until_us: producer.throttled_until(self.now),
         });
@@ -44,7 +41,6 @@ impl Focus<'_> {
             blocked: false,
             backlog: 0,
             last: None,
-            known_partitions: None,
             buffered_bytes: 0,
             throttled_until_us: None,
         });
@@ -63,29 +59,16 @@ impl Focus<'_> {
             .collect()
     }
 
-    /// Builds the view of a real client's consumer from what its coordinator and the leaders know. Its fetch progress
-    /// serves as its position.
+    /// Builds the view of a real client's consumer from what its coordinator and the leaders know.
     fn real_consumer_view(&self, member: &RealMember) -> ConsumerView {
         let group = member.at_coordinator;
-        let own = || {
-            self.topic_partitions()
-                .map(|(id, _)| id)
-                .filter(|id| member.partitions.contains(id))
-        };
-        let owned = own().map(|id| OwnedView {
+        let own = self.topic_partitions().map(|(id, _)| id);
+        let owned = own.filter(|id| member.partitions.contains(id)).map(|id| OwnedView {
             partition: id.index,
-            processed: self
-                .position_of(member, id)
-                .unwrap_or_else(|| self.lag_start(group.id(), id, None)),
             committed: group.committed(id),
             buffered: 0,
         });
         let owned: Vec<OwnedView> = owned.collect();
-        let lag = |id| {
-            // The lag counts from the committed offset, or without one from where the group has started to read.
-            let start = self.lag_start(group.id(), id, group.committed(id));
-            self.readable_end(id).since(start).offsets()
-        };
         let state = match group.state() {
             GroupStateName::PreparingRebalance | GroupStateName::CompletingRebalance => ConsumerState::Joining,
             _ => ConsumerState::Stable,
@@ -102,7 +85,6 @@ impl Focus<'_> {
             state: state.name(),
             owned_elsewhere: member.partitions.len() - owned.len(),
             owned,
-            lag: own().map(lag).sum(),
             busy: false,
             workers: Vec::new(),
             heat_permille: None,
@@ -112,30 +94,12 @@ impl Focus<'_> {
     /// Describes the simulated consumer with this number: its process, its partitions and their lag.
     fn consumer_view(&self, app: &ConsumerApp, number: u8) -> ConsumerView {
         let consumer = app.consumer();
-        let group = self.group_named(&consumer.config().group).map(|(_, group)| group);
-        let mut lag = 0;
         // Partitions of the other topics of the setup are only counted, in `owned_elsewhere`.
         let owned = consumer.owned().filter(|owned| !self.is_foreign(owned.partition));
-        let owned = owned.map(|owned| {
-            let high_watermark = self.readable_end(owned.partition);
-            let committed = self.committed_by(&consumer.config().group, group, owned.partition);
-            // The lag counts from the committed offset, or without one from where `auto.offset.reset` has put the
-            // group.
-            lag += high_watermark
-                .since(self.lag_start(&consumer.config().group, owned.partition, committed))
-                .offsets();
-            // Until the consumer knows its position, show the committed offset, from which it will start.
-            let processed = if owned.has_position {
-                owned.processed
-            } else {
-                committed.unwrap_or(owned.processed)
-            };
-            OwnedView {
-                partition: owned.partition.index,
-                processed,
-                committed: owned.committed,
-                buffered: owned.buffered,
-            }
+        let owned = owned.map(|owned| OwnedView {
+            partition: owned.partition.index,
+            committed: owned.committed,
+            buffered: owned.buffered,
         });
         let owned: Vec<OwnedView> = owned.collect();
 
@@ -159,10 +123,11 @@ impl Focus<'_> {
             },
             owned_elsewhere: consumer.owned().len() - owned.len(),
             owned,
-            lag,
             busy: consumer.is_busy() || workers.iter().any(Option::is_some),
             workers,
-            heat_permille: self.consumer_heat(app),
+            heat_permille: self
+                .application_of(node)
+                .and_then(|group| self.consumer_heat(group, app)),
         }
     }
 }

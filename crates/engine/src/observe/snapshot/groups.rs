@@ -1,21 +1,22 @@
 //! Views of the groups: their members, and their progress in each partition.
 
-use crate::base::{Micros, Offset, PartitionId};
-use crate::observe::{GroupPartitionView, GroupView, MemberView};
-use crate::server::broker::Replica;
+use crate::apps::application::ConsumerRole;
+use crate::base::{Micros, Offset, TopicId};
+use crate::log::Log;
+use crate::observe::{GroupView, MemberView};
 use crate::server::coordinator::Group;
 use crate::sim::{Focus, RealMember};
 use crate::trace::GroupStateName;
 
 impl Focus<'_> {
     pub(super) fn group_views(&self) -> Vec<GroupView> {
-        self.group_names().iter().map(|name| self.group_view(name)).collect()
+        self.readers().map(|(focus, role)| focus.group_view(role)).collect()
     }
 
-    /// Describes the group `name`. Its state and members are filled in only while a coordinator has the group.
-    fn group_view(&self, name: &str) -> GroupView {
+    /// Describes the group of the consumers with this role. Its state and members are filled in only while a coordinator has the group.
+    pub(super) fn group_view(&self, role: ConsumerRole) -> GroupView {
+        let name = &self.group().name_for(role);
         let found = self.group_named(name);
-        let group = found.map(|(_, group)| group);
         let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
         let reads = self
             .setup
@@ -23,7 +24,7 @@ impl Focus<'_> {
             .and_then(|group| self.trace.statistics.reads(self.topic, group));
         let mut view = GroupView {
             id: name.to_owned(),
-            partitions: self.group_partitions(name, group),
+            partitions: self.progress_of(role),
             rebalances: history.map_or(0, |history| history.rebalanced),
             processed: reads.map_or(0, |reads| reads.processed),
             ..GroupView::default()
@@ -37,7 +38,7 @@ impl Focus<'_> {
             } else {
                 "classic"
             };
-            view.member_list = self.members(group);
+            view.member_list = self.members(group, self.partitions_for(role).next().map(|id| id.topic));
             view.members = u32::try_from(view.member_list.len()).unwrap_or(u32::MAX);
         } else if history.is_some_and(|history| history.is_dead) {
             // DescribeGroups reports a group that does not exist as Dead.
@@ -47,8 +48,7 @@ impl Focus<'_> {
     }
 
     /// Describes the group's members, each with its partitions of the topic.
-    fn members(&self, group: &Group) -> Vec<MemberView> {
-        let topic = self.topic_id();
+    fn members(&self, group: &Group, topic: Option<TopicId>) -> Vec<MemberView> {
         // A real member is an actual Kafka client that has connected from outside. It gets a consumer number after
         // those of the simulated consumers, or is left out if no picture could show it.
         let real = self.real_members();
@@ -75,56 +75,9 @@ impl Focus<'_> {
         members.collect()
     }
 
-    /// Describes the lag and owner of each of the topic's partitions in the group `name`. `group` is the coordinator's
-    /// state of it, if there is one.
-    fn group_partitions(&self, name: &str, group: Option<&Group>) -> Vec<GroupPartitionView> {
-        let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
-        // Real members are actual Kafka clients that have connected from outside the simulation.
-        let mut real = self.real_members();
-        real.retain(|member| **member.at_coordinator.id() == *name);
-        let real_owner = |id| Some(real.iter().find(|member| member.partitions.contains(&id))?.number);
-        let of_topic = self.topic_partitions().map(|(id, _)| {
-            let leader = self.running_leader(id);
-            let end = leader.map(|replica| replica.high_watermark);
-            let committed = self.committed_by(name, group, id);
-            let lag = self.lag_of(name, group, id);
-            let lag_us = match leader {
-                // The age of the oldest record that counts as lag.
-                Some(replica) if lag > 0 => self.age_of(replica, self.lag_start(name, id, committed)),
-                _ => 0,
-            };
-            // The time without an owner is tracked for simulated consumers only, so it would be wrong with real ones.
-            let unowned_us = match history {
-                Some(history) if real.is_empty() => history.unowned_us(id, self.now),
-                _ => 0,
-            };
-            GroupPartitionView {
-                partition: id.index,
-                committed,
-                end,
-                lag,
-                lag_us,
-                owner: self.owner(name, id).or_else(|| real_owner(id)),
-                unowned_us,
-            }
-        });
-        of_topic.collect()
-    }
-
-    /// Returns the number of the member that believes it owns the partition. If two do, the higher generation wins:
-    /// the other has not yet noticed that it lost the partition.
-    fn owner(&self, group: &str, partition: PartitionId) -> Option<u8> {
-        let owners = self.consumers_of(group).filter(|(_, consumer)| {
-            let mut owned = consumer.owned();
-            consumer.is_member_or_assigned() && owned.any(|owned| owned.partition == partition)
-        });
-        let latest = owners.max_by_key(|(_, consumer)| consumer.generation());
-        latest.map(|(number, _)| number)
-    }
-
     /// The age of the first record at or after an offset; 0 if there is none.
-    pub(crate) fn age_of(&self, replica: &Replica, offset: Offset) -> Micros {
-        let mut entries = replica.log.entries_from(offset);
+    pub(crate) fn age_of(&self, log: &Log, offset: Offset) -> Micros {
+        let mut entries = log.entries_from(offset);
         let oldest = entries.find(|entry| entry.index_of(offset) < entry.batch.records().len());
         oldest.map_or(0, |entry| {
             self.now.saturating_sub(entry.batch.sent_us(entry.index_of(offset)))

@@ -6,6 +6,7 @@ mod partitions;
 mod servers;
 
 use super::{ClusterView, RecordView};
+use crate::apps::application::ConsumerRole;
 use crate::base::{BrokerId, Micros, Offset, PartitionId};
 use crate::server::broker::{Broker, Replica};
 use crate::sim::{Focus, World};
@@ -23,14 +24,14 @@ impl Focus<'_> {
         view.controllers = self.controller_views();
         view.active_controller = self.active_controller();
         view.cuts = self.network.cuts().collect();
+        view.routing = self.key_routing();
         view.producers = self.producer_views();
         view.consumers = self.consumer_views();
         view.groups = self.group_views();
-        if let Some(own) = view.groups.iter().find(|group| group.id == self.group().name()) {
-            view.group = own.clone();
-        }
+        let own = view.groups.iter().find(|group| group.id == self.group().name());
+        view.group = own.cloned().unwrap_or_else(|| self.group_view(ConsumerRole::Main));
         if let Some(topic) = self.topic_id() {
-            view.partitions = self.partition_views(topic);
+            view.partitions = self.partition_views(topic, &view.group.partitions);
             view.replicas = self.replica_views(topic);
         }
         view
@@ -69,25 +70,5 @@ impl World {
             return None;
         }
         self.broker(broker).map(Broker::next_log_tasks)
-    }
-
-    /// Returns the partition's high watermark. Without a live leader, returns the highest one among its replicas,
-    /// because committed records do not disappear.
-    pub fn readable_end(&self, partition: PartitionId) -> Offset {
-        let leader = self.image().leader(partition);
-        if let Some(replica) = self.leader_replica(partition)
-            && leader.is_some_and(|leader| self.is_alive(leader.into()))
-        {
-            return replica.high_watermark;
-        }
-        let replicas = self
-            .nodes
-            .brokers
-            .iter()
-            .filter_map(|(broker, _)| broker.replica(partition));
-        replicas
-            .map(|replica| replica.high_watermark)
-            .max()
-            .unwrap_or(Offset::ZERO)
     }
 }

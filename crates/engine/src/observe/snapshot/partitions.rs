@@ -2,7 +2,7 @@
 
 use crate::base::{KeyId, NodeId, Offset, PartitionId, TopicId};
 use crate::log::{Log, LogEntry};
-use crate::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
+use crate::observe::{PartitionProgress, PartitionView, RecordView, ReplicaView, TruncationView};
 use crate::server::broker::{Replica, Truncation};
 use crate::sim::Focus;
 use crate::wire::PartitionState;
@@ -12,45 +12,16 @@ const TOP_KEYS: usize = 8;
 
 impl Focus<'_> {
     /// Describes each partition of the topic: its replication, its share of the writes, and the group's progress.
-    pub(super) fn partition_views(&self, topic: TopicId) -> Vec<PartitionView> {
+    pub(super) fn partition_views(&self, topic: TopicId, progress: &[PartitionProgress]) -> Vec<PartitionView> {
         let counters = self.writes();
         let recent = |index: usize| counters.partitions.get(index).map_or(0, |p| p.recent(self.now));
         let image = self.image();
         let all: Vec<(PartitionId, &PartitionState)> = image.partitions_of(topic).collect();
         let all_recent: u64 = (0..all.len()).map(recent).sum();
-        let group = self.group_named(self.group().name()).map(|(_, group)| group);
-        // Real clients that have joined the group from outside the simulation.
-        let real_members = self.own_real_members();
-        let views = all.into_iter().map(|(id, state)| {
+        let views = all.into_iter().zip(progress).map(|((id, state), progress)| {
             let index = usize::from(id.index);
             let counted = counters.partitions.get(index);
             let sent = counted.map_or(0, |p| p.sent);
-            let high_watermark = self.readable_end(id);
-            let committed = self.committed_by(&self.group().consumer.group, group, id);
-
-            let owner = real_members.iter().find(|member| member.partitions.contains(&id));
-            let position = owner.map_or_else(|| self.position(id), |member| self.position_of(member, id));
-            // A consumer's worker threads can finish records ahead of the position. `begun` has the offset ranges that
-            // they have started, each with whether it is finished. A list that starts before the position is stale, so
-            // take the first consumer's that does not.
-            let mut per_consumer = self.own_apps().map(|(_, app)| app.begun_by_workers(id));
-            let begun =
-                per_consumer.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) >= position));
-            let begun = begun.unwrap_or_default();
-            let finished = begun.iter().filter(|(_, is_finished)| *is_finished);
-            let finished_ahead: u64 = finished
-                .map(|(offsets, _)| (offsets.end - offsets.start).offsets())
-                .sum();
-
-            // `done` is how far the group has got. Without a position or a commit, it starts where `auto.offset.reset`
-            // has put it.
-            let reset_to = self.downstreams[self.group].handled.reset_to(id);
-            let done = position.or(committed).unwrap_or(reset_to) + finished_ahead;
-            // Records that were deleted before they were read count as lag, but not as unprocessed.
-            let log_start = self
-                .authoritative_replica(id, state)
-                .map_or(Offset::ZERO, |(_, log)| log.start());
-            let deleted_ahead = log_start.min(high_watermark).since(done);
 
             // Kafka computes these metrics at leaders only.
             let has_leader = state.leader.is_some();
@@ -75,33 +46,18 @@ impl Focus<'_> {
                 share_permille: permille(sent, counters.sent),
                 recent_permille: permille(recent(index), all_recent),
                 top: self.top_keys(index),
-                // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or the log start.
-                lag: high_watermark
-                    .since(self.lag_start(self.group().name(), id, committed))
-                    .offsets(),
-                unprocessed: high_watermark.since(done + deleted_ahead.offsets()).offsets(),
-                deleted_ahead: deleted_ahead.offsets(),
                 heat_permille: self.partition_heat(id, state.leader),
-                committed,
-                position,
-                begun: begun.into_iter().map(|(offsets, _)| offsets).collect(),
-                finished_ahead,
-                in_per_s: counted.map_or(0, |p| p.in_per_s(self.now)),
-                out_per_s: self.reads().out_per_s(id.index, self.now),
+                sent_per_s: self.sent_per_s(id.index),
+                progress: progress.clone(),
             }
         });
         views.collect()
     }
 
-    /// Returns the position of the partition's owner, or `None` if it has none yet. If two consumers claim the
-    /// partition, the higher position wins.
-    fn position(&self, id: PartitionId) -> Option<Offset> {
-        let living = self
-            .consumers_of(self.group().name())
-            .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
-        let owned = living.filter_map(|(_, consumer)| consumer.owned().find(|owned| owned.partition == id));
-        let with_position = owned.filter(|owned| owned.has_position);
-        with_position.map(|owned| owned.processed).max()
+    /// The records per second that the topic's producers have sent to a partition in the last seconds.
+    pub(crate) fn sent_per_s(&self, partition: u16) -> u32 {
+        let counted = self.writes().partitions.get(usize::from(partition));
+        counted.map_or(0, |counted| counted.in_per_s(self.now))
     }
 
     fn top_keys(&self, partition: usize) -> Vec<(KeyId, u64)> {

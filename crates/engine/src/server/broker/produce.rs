@@ -7,7 +7,7 @@ use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use crate::log::{Batch, ProducerState};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::server::coordinator::CoordinatorEvent;
-use crate::trace::Fact;
+use crate::trace::{Decision, Fact};
 use crate::wire::{Acks, ProduceRequest, ProduceResponse, ProducedPartition};
 use std::rc::Rc;
 
@@ -176,6 +176,21 @@ impl Broker {
         let records = batch.offsets();
         let segments_before = replica.log.segments().len();
         let marker = batch.marker();
+        if let Some(marker) = marker
+            && let Some(first) = replica
+                .log
+                .producers()
+                .get(marker.producer_id)
+                .and_then(|state| state.open_from)
+        {
+            ctx.decided(Decision {
+                partition,
+                producer_id: marker.producer_id,
+                offsets: first..replica.log.end(),
+                leader_epoch: replica.leader_epoch,
+                is_commit: marker.commit,
+            });
+        }
         let epoch = replica.leader_epoch;
         let base_offset = replica.write((self.id, &self.config), ctx.now(), |log| log.append(batch, epoch));
         if replica.log.segments().len() > segments_before {

@@ -245,6 +245,7 @@ impl Setting {
 
     /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
     pub(crate) fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), SettingError> {
+        let implied = self.implied_by(only, value, setup)?;
         // Only a default of the cluster has `per_topic`: the getters of the field in which a topic overrides it.
         let topic_override = only.zip(self.per_topic);
         match (self.via, self.parse(value)?, topic_override) {
@@ -275,11 +276,29 @@ impl Setting {
         if let Some(update_dependents) = self.then {
             update_dependents(setup);
         }
-        // A preset also sets other settings.
+        implied
+            .into_iter()
+            .try_for_each(|(setting, value)| setting.apply_to(only, value, setup))
+    }
+
+    /// Returns the other settings that a preset sets, with their values. It leaves alone each one that someone has
+    /// changed from its default, or from the value of the previous preset.
+    fn implied_by(
+        &self,
+        only: Option<usize>,
+        value: &str,
+        setup: &Setup,
+    ) -> Result<Vec<(&'static Setting, &'static str)>, SettingError> {
+        let mut implied = Vec::new();
         for (name, value) in self.stands_for(value) {
-            Self::named(name)?.apply_to(only, value, setup)?;
+            let setting = Self::named(name)?;
+            let current = setting.read_of(only, setup);
+            let previous = self.stands_for(&self.read_of(only, setup));
+            if current == setting.default() || previous.contains(&(name, &current)) {
+                implied.push((setting, value));
+            }
         }
-        Ok(())
+        Ok(implied)
     }
 
     /// The names and values of the other settings that this value sets, too.

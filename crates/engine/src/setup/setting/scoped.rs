@@ -217,6 +217,22 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
         let (setting, value) = &settings[setting_index];
         setting.choose(value, setup).map_err(failed_at(setting_index))?;
     }
+    // A value for all topics or groups also wins over the preset of one, even if it is the default.
+    for (preset, library) in settings.iter().filter(|(preset, _)| preset.of.is_some()) {
+        for (index, (shared, value)) in settings
+            .iter()
+            .enumerate()
+            .filter(|(_, (shared, _))| shared.of.is_none())
+        {
+            let own = ScopedSetting {
+                setting: shared.setting,
+                of: preset.of.clone(),
+            };
+            if preset.setting.also_sets(library, own.setting) && settings.iter().all(|(chosen, _)| *chosen != own) {
+                own.apply(value, setup).map_err(failed_at(index))?;
+            }
+        }
+    }
     // No single setting is to blame if these defaults fail, so the error points at the first.
     super::implied::apply_implied(settings, setup).map_err(failed_at(0))?;
     super::default_keys::apply_default_keys(setup).map_err(failed_at(0))?;

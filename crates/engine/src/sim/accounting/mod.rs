@@ -2,5 +2,5 @@
 
 pub(in crate::sim) mod availability;
 pub(in crate::sim) mod ledger;
-mod progress;
+pub(super) mod progress;
 pub(crate) mod unread;

@@ -3,45 +3,46 @@
 use crate::apps::application::Sink;
 use crate::base::{NodeId, Offset, PartitionId};
 use crate::client::consumer::OwnedPartition;
-use crate::server::broker::Replica;
+use crate::log::Log;
 use crate::server::coordinator::Group;
-use crate::sim::Focus;
+use crate::sim::{AuthoritativeReplica, Focus, World};
+
+/// The part of a partition's log that consumers can get.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct ReadableLog<'w> {
+    pub(crate) replica: AuthoritativeReplica,
+    pub(crate) log: &'w Log,
+    /// The high watermark.
+    pub(crate) end: Offset,
+    /// Whether the partition has a leader that runs.
+    pub(crate) has_leader: bool,
+}
+
+impl World {
+    /// Returns the partition's log and its high watermark, or `None` if no broker has a replica. Without a leader that
+    /// runs, the highest one among the replicas counts, because committed records do not disappear.
+    pub(crate) fn readable(&self, id: PartitionId) -> Option<ReadableLog<'_>> {
+        let state = self.image().partitions.get(&id)?;
+        let (replica, log) = self.authoritative_replica(id, state)?;
+        let has_leader = state.leader.is_some_and(|leader| self.is_alive(leader.into()));
+        let leader = [replica.broker];
+        let brokers = if has_leader && replica.leads {
+            &leader
+        } else {
+            &state.replicas[..]
+        };
+        let replicas = brokers.iter().filter_map(|broker| self.broker(*broker)?.replica(id));
+        let end = replicas.map(|replica| replica.high_watermark).max()?.min(log.end());
+        Some(ReadableLog {
+            replica,
+            log,
+            end,
+            has_leader,
+        })
+    }
+}
 
 impl<'w> Focus<'w> {
-    /// The partition's leader, if it has one that runs.
-    pub(crate) fn running_leader(self, id: PartitionId) -> Option<&'w Replica> {
-        let leader = self.image().leader(id)?;
-        if !self.is_alive(leader.into()) {
-            return None;
-        }
-        self.world().leader_replica(id)
-    }
-
-    /// The lag of a group, up to the leader's high watermark. 0 without a running leader.
-    pub(crate) fn lag_of(&self, name: &str, group: Option<&Group>, id: PartitionId) -> u64 {
-        let end = self
-            .running_leader(id)
-            .map_or(Offset::ZERO, |replica| replica.high_watermark);
-        end.since(self.lag_start(name, id, self.committed_by(name, group, id)))
-            .offsets()
-    }
-
-    /// Returns the offset from which the lag of the group `name` counts: its `committed` offset. A missing commit is not
-    /// offset 0. The lag then counts from where `auto.offset.reset` has put the group, or else from the log start.
-    #[must_use]
-    pub fn lag_start(&self, name: &str, id: PartitionId, committed: Option<Offset>) -> Offset {
-        if let Some(committed) = committed {
-            return committed;
-        }
-        let state = self.image().partitions.get(&id);
-        let replica = state.and_then(|state| self.authoritative_replica(id, state));
-        let log_start = replica.map_or(Offset::ZERO, |(_, log)| log.start());
-        match self.setup.find_group(name) {
-            Some(group) => self.downstreams[group].handled.reset_to(id).max(log_start),
-            None => log_start,
-        }
-    }
-
     /// Returns the group's committed offset from its coordinator. While the group has no coordinator, returns the
     /// highest one that its consumers know.
     pub(crate) fn committed_by(&self, name: &str, group: Option<&Group>, id: PartitionId) -> Option<Offset> {
@@ -67,21 +68,19 @@ impl<'w> Focus<'w> {
         };
         // Records that the owner has fetched are not lost yet.
         let owner = self.owner_with_position(group, id);
-        owner.map_or(resumes, |owned| owned.processed.min(resumes))
+        owner.map_or(resumes, |(_, owned)| owned.processed.min(resumes))
     }
 
-    /// Returns the owner's state for the partition, if the owner has a position. If two consumers claim the partition,
+    /// Returns the owner's number and its state for the partition, if the owner has a position. If two consumers claim the partition,
     /// the one with the later generation wins.
-    pub(crate) fn owner_with_position(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
-        let running = self
-            .consumers_of(group)
-            .filter(|(number, _)| self.is_alive(NodeId::Consumer(*number)));
-        let owners = running.filter_map(|(_, consumer)| {
-            let mut owned = consumer.owned();
-            Some((consumer.generation(), owned.find(|owned| owned.partition == id)?))
+    pub(crate) fn owner_with_position(self, group: &str, id: PartitionId) -> Option<(u8, OwnedPartition)> {
+        let owners = self.consumers_of(group).filter_map(|(number, consumer)| {
+            let owned = consumer.owned().nth(consumer.slot(id)?)?;
+            self.is_alive(NodeId::Consumer(number))
+                .then(|| (consumer.generation(), number, owned))
         });
-        let latest = owners.max_by_key(|(generation, _)| *generation);
-        latest.map(|(_, owned)| owned).filter(|owned| owned.has_position)
+        let (_, number, owned) = owners.max_by_key(|(generation, ..)| *generation)?;
+        owned.has_position.then_some((number, owned))
     }
 
     /// Whether the group has received the record at this offset, or has passed the offset because it held no record to

@@ -1,18 +1,17 @@
 //! The parts of the world that consumer applications need: retry topics, the consumers that read them, relays, and
 //! faults of the downstream service.
 
-use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, Guarantee, Poison, PoisonTarget};
+use crate::apps::application::{ApplicationConfig, CommitStrategy, ConsumerRole, Poison, PoisonTarget};
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, OutputTopic};
-use crate::assignor::Strategy;
 use crate::base::{GroupIndex, KeyId, NodeId, Offset, Random, ServerAssignor, TopicIndex};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::LogConfig;
 use crate::node::NewTopic;
-use crate::setup::{Setup, TopicSetup};
+use crate::setup::{Commit, Setup, TopicSetup};
 use crate::sim::start::bootstrap;
 use crate::sim::{Focus, World};
-use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec};
+use crate::wire::{Acks, Credentials, OffsetSpec};
 use partitura_format::counted;
 use std::sync::Arc;
 
@@ -230,23 +229,18 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
     consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);
     application.stream = setup.stream_of(group);
 
-    if role != ConsumerRole::Main && application.has_transactions() {
-        // An abort rewinds the original record, which is read again, so its aborted retry record or dead letter must be
-        // skipped.
-        consumer.isolation = IsolationLevel::ReadCommitted;
-    }
+    let effective = own.effective(role);
+    consumer.auto_commit = effective.commit == Commit::Auto;
+    application.commit = match effective.commit {
+        Commit::Auto => CommitStrategy::EachPoll,
+        Commit::Manual(strategy) => strategy,
+    };
+    consumer.isolation = effective.isolation;
+    consumer.strategies = effective.strategies.to_vec();
+    consumer.rebalance_waits_for_work = effective.rebalance_waits_for_work;
     if role == ConsumerRole::DeadLetter {
         // The consumer of dead letters only sends them back, and writes no results.
         application.output_topic.clear();
-    }
-    if application.has_output() {
-        // The application's output records must be stored before any of its offsets is committed.
-        application.commit = CommitStrategy::EachPoll;
-        consumer.auto_commit = false;
-    }
-    // An application with output topics or state must finish its poll before it can lose a partition.
-    if !application.survives_rebalance_in_work() || role == ConsumerRole::DeadLetter {
-        consumer.rebalance_waits_for_work = true;
     }
     if application.stream.is_kafka_streams() {
         adapt_to_kafka_streams(&mut consumer, &mut application);
@@ -263,14 +257,6 @@ pub(crate) fn new_application(setup: &Setup, group: GroupIndex, role: ConsumerRo
         } else {
             OffsetSpec::Earliest
         });
-        // A consumer that waits until a record is due must not commit past that record.
-        if application.commit == CommitStrategy::BeforeProcessing {
-            application.commit = CommitStrategy::EachPoll;
-        }
-        if role == ConsumerRole::DeadLetter {
-            // It commits only the dead letters that it has sent back.
-            consumer.auto_commit = false;
-        }
         application.workers = 1;
         application.batch_size = 1;
     }
@@ -304,45 +290,15 @@ fn output(setup: &Setup, group: GroupIndex, topic: TopicIndex) -> OutputTopic {
     }
 }
 
-/// Overrides the settings that Kafka Streams sets itself, whatever its user has configured (`StreamsConfig`).
+/// Overrides the other settings that Kafka Streams sets itself, whatever its user has configured (`StreamsConfig`).
 fn adapt_to_kafka_streams(consumer: &mut ConsumerConfig, application: &mut ApplicationConfig) {
-    application.commit = CommitStrategy::EachPoll;
     application.commits_position = false;
-    consumer.auto_commit = false;
     consumer.has_tasks = true;
     // It uses the Java client, which sends heartbeats in the background and enforces `max.poll.interval.ms`.
     consumer.heartbeats_between_records = false;
     consumer.has_poll_limit = true;
     consumer.leaves_on_close = application.stream.leaves_on_close;
-    consumer.strategies = vec![Strategy::CooperativeSticky];
     // A task has the partitions with the same number in all topics. Of the coordinator's assignors, only range keeps
     // them together.
     consumer.remote_assignor = (consumer.topics.len() > 1).then_some(ServerAssignor::Range);
-    if application.guarantee == Guarantee::ExactlyOnce {
-        consumer.isolation = IsolationLevel::ReadCommitted;
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn aborted_records_are_skipped_as_the_consumers_do() {
-        for guarantee in [Guarantee::AtLeastOnce, Guarantee::ExactlyOnce] {
-            let mut setup = Setup::new(1, "orders");
-            let application = &mut setup.groups[0].application;
-            application.output_topic = "orders".into();
-            application.guarantee = guarantee;
-            for role in [ConsumerRole::Main, ConsumerRole::Retry(1), ConsumerRole::DeadLetter] {
-                let app = new_application(&setup, GroupIndex(0), role, 1);
-                let reads_committed = app.consumer().config().isolation == IsolationLevel::ReadCommitted;
-                assert_eq!(
-                    setup.groups[0].skips_aborted(role),
-                    reads_committed,
-                    "{guarantee:?}, {role:?}"
-                );
-            }
-        }
-    }
 }

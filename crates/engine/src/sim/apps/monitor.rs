@@ -1,7 +1,8 @@
 //! The monitoring: it reads Kafka's metrics every second, and fires an alert for each that is out of bounds.
 
 use super::operations::ScheduledTask;
-use crate::base::{BrokerId, EventId, Micros, NodeId, System};
+use crate::apps::application::ConsumerRole;
+use crate::base::{BrokerId, EventId, Micros, NodeId, OffsetSpan, System};
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::Fact;
@@ -124,15 +125,12 @@ impl World {
 }
 
 impl Focus<'_> {
-    /// The highest lag of any group in any of the topic's partitions.
+    /// The highest committed lag of any group in any partition of the topic or of its retry topics. Dead letters wait for
+    /// a person, so they are no lag.
     fn highest_lag(self) -> u64 {
-        let highest_of = |name: &String| {
-            let group = self.group_named(name).map(|(_, group)| group);
-            self.topic_partitions()
-                .map(|(id, _)| self.lag_of(name, group, id))
-                .max()
-        };
-        self.group_names().iter().filter_map(highest_of).max().unwrap_or(0)
+        let readers = self.readers().filter(|(_, role)| *role != ConsumerRole::DeadLetter);
+        let lags = readers.flat_map(|(focus, role)| focus.committed_lags(role));
+        lags.max().map_or(0, OffsetSpan::offsets)
     }
 
     /// Counts the topic's partitions that a metric includes. Leaders report the three ISR metrics, so a partition

@@ -179,6 +179,11 @@ impl World {
         {
             self.had_no_effect(command, "it was started again before a controller could unregister it");
         } else if let Some(controller) = self.active_controller() {
+            if let AdminRequest::DeleteTopic(name) = &call.request
+                && let Some(topic) = self.setup.find_topic(name)
+            {
+                self.keep_losses(topic);
+            }
             let request = NodeCommand::Admin(call.request.clone());
             let result = self.ask_at_once(NodeId::Controller(controller), request, call.cause);
             // A call without a command comes from a system, and there is no user to report its result to.

@@ -21,7 +21,10 @@ impl World {
             let client_id = entity.client_id.as_ref();
             client_id.is_some_and(|id| !id.is_empty() && !self.has_client(*quota_type, id))
         });
-        if !quotas.is_empty() && limits_no_client {
+        if !limits_no_client {
+            // The first quota of any client makes the brokers measure all, so the earlier bytes count against this one.
+            self.retract_without_effect(Self::NO_CLIENT_WITH_ID);
+        } else if !quotas.is_empty() {
             self.stored_without_effect(command, Self::NO_CLIENT_WITH_ID);
         }
     }

@@ -3,7 +3,7 @@
 use crate::apps::consumer_app::{ConsoleConsumerOptions, ConsumerApp, ConsumerAppConfig};
 use crate::apps::systems::{ConsoleProducer, SystemClient, SystemNode};
 use crate::assignor::Strategy;
-use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, Offset, Random, System, TopicIndex, ValueId};
+use crate::base::{ErrorCode, EventId, GroupIndex, NodeId, Offset, Random, System, TopicIndex};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
 use crate::client::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
@@ -194,10 +194,7 @@ impl World {
         let subject = self
             .intern_key(key.unwrap_or("(no key)"))
             .ok_or(ErrorCode::PolicyViolation)?;
-        let dictionary = Arc::make_mut(&mut self.dictionary);
-        let value_id = value.map_or(Some(ValueId::NULL), |value| {
-            dictionary.value_with_headers(value, headers)
-        });
+        let value_id = Arc::make_mut(&mut self.dictionary).value_with_headers(value, headers);
         let record = Record {
             key: key.map(|_| subject),
             subject,
@@ -245,6 +242,7 @@ impl World {
         };
         let printing = Some(ConsoleConsumerOptions {
             max_messages: fields.number("max.messages").unwrap_or(u64::MAX),
+            takes_whole_polls: fields.get("whole.polls") == Some("true"),
             assigned,
             is_counted: shown.is_some(),
         });

@@ -56,6 +56,7 @@ impl Setup {
         let index = TopicIndex(self.topics.len() - 1);
         // Each topic needs a group, so it gets one without consumers.
         self.add_group_on(&self.spare_group_name(name), index);
+        self.groups.last_mut()?.is_stand_in = true;
         Some(index)
     }
 }

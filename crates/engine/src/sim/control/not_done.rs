@@ -81,6 +81,14 @@ impl World {
         });
     }
 
+    /// Takes back the first action that was reported as without effect for this reason, because it has had one after all.
+    pub(crate) fn retract_without_effect(&mut self, why: &str) {
+        if let Some(index) = self.not_done.first.iter().position(|failed| failed.why == why) {
+            self.not_done.first.remove(index);
+            self.not_done.without_effect -= 1;
+        }
+    }
+
     fn failed(&self, command: &Command, why: Cow<'static, str>) -> FailedCommand {
         FailedCommand {
             at_us: self.now,

@@ -72,7 +72,7 @@ impl World {
             given.filter_map(|(_, text)| text.map(str::to_owned)).collect()
         };
         let dictionary = Arc::make_mut(&mut self.dictionary);
-        let values = texts.iter().map(|text| dictionary.value_with_headers(text, None));
+        let values = texts.iter().map(|text| dictionary.value_with_headers(Some(text), None));
         Some((values.collect::<Option<_>>()?, !is_monotonic))
     }
 }

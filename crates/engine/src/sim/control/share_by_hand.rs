@@ -71,7 +71,7 @@ impl World {
     #[must_use]
     pub fn share_offsets_in(&self, group: &str, partition: PartitionId) -> Option<ShareOffsets> {
         self.share_states
-            .describe(partition, &group.into(), self.readable_end(partition))
+            .describe(partition, &group.into(), self.readable(partition)?.end)
     }
 
     /// Describes a share group, as DescribeShareGroups does. `None` if the group does not exist.

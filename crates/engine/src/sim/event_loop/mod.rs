@@ -56,6 +56,7 @@ impl World {
             "invariant time-goes-forward is broken, seed {}",
             self.setup.seed
         );
+        self.sample_progress(at);
         self.now = at;
         // From time to time, reduce the memory that the simulated logs take.
         if at >= self.next_log_shrink_us {
@@ -147,6 +148,7 @@ impl World {
         while inputs > 0 {
             if self.queue.next_at().is_none_or(|at| at > moment) {
                 self.now = self.now.max(moment);
+                self.sample_progress(self.now);
                 // The ledger reads the new records now, so that later queries need not.
                 self.audit();
                 return true;
@@ -164,6 +166,7 @@ impl World {
 
     /// Executes a command now.
     pub fn command(&mut self, command: &Command) {
+        self.sample_progress(self.now);
         self.touched = NodeSet::default();
         self.execute(command);
     }

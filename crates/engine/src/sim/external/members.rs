@@ -85,12 +85,17 @@ impl World {
             .collect()
     }
 
-    /// The offset up to which a member has fetched a partition. Falls back to its group's committed offset if no fetch
-    /// can be [attributed](World::groups_fetching) to the group.
+    /// The offset up to which a member has fetched a partition. If no fetch can be [attributed](World::groups_fetching)
+    /// to it, its group's committed offset counts, or else the fetches of earlier members.
     #[must_use]
     pub fn position_of(&self, member: &RealMember, partition: PartitionId) -> Option<Offset> {
         let fetched = self.externals.fetched_to.get(&(member.group, member.client, partition));
-        fetched.copied().or_else(|| member.at_coordinator.committed(partition))
+        let own = fetched.copied().or_else(|| member.at_coordinator.committed(partition));
+        own.or_else(|| {
+            let all = self.externals.fetched_to.iter();
+            let of_group = all.filter(|((group, _, other), _)| *group == member.group && *other == partition);
+            of_group.map(|(_, offset)| *offset).max()
+        })
     }
 }
 

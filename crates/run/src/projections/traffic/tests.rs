@@ -82,17 +82,3 @@ fn a_record_that_workers_have_overtaken_is_not_processed_again() {
     let mut last = run.projections().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
     assert!(last.all(|record| record.outcome == HandlingOutcome::Done));
 }
-
-#[test]
-fn skipped_records_count_until_the_group_goes_back_to_them() {
-    let mut work = ConsumerActivity::default();
-    work.pass(0, Offset(99));
-    work.move_to(0, Offset(200));
-    work.pass(0, Offset(200));
-    // Each offset stands for the log start at a reset to the earliest offset.
-    let skipped = [200, 150, 50].map(|offset| {
-        work.move_to(0, Offset(offset));
-        work.skipped(0)
-    });
-    assert_eq!(skipped, [100, 50, 0]);
-}

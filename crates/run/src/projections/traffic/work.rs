@@ -79,8 +79,6 @@ struct PartitionWork {
     position: Option<Offset>,
     #[default(Offset::ZERO)]
     reached: Offset,
-    skipped: u64,
-    last_skipped: Option<Offset>,
     #[default(Offset::ZERO)]
     committed: Offset,
 }
@@ -97,8 +95,6 @@ pub struct ConsumerActivity {
     /// The offset ranges that workers have not finished although they have finished a later record, with their
     /// partition, oldest first.
     overtaken: VecDeque<(u16, Range<Offset>)>,
-    /// The last offset ranges that the group has jumped over, with their partition, oldest first.
-    jumps: VecDeque<(u16, Range<Offset>)>,
 }
 
 impl ConsumerActivity {
@@ -107,8 +103,6 @@ impl ConsumerActivity {
     /// The maximum number of overtaken offset ranges kept. Transaction markers are never processed, so their offsets
     /// would stay forever.
     const MAX_OVERTAKEN: usize = 2_048;
-    /// The maximum number of jumps kept. The records of an older one count as skipped until a return to offset 0.
-    const MAX_JUMPS: usize = 256;
 
     /// Returns the most recent records of `handler`, newest first.
     pub fn last(&self, handler: Handler) -> impl Iterator<Item = &HandledRecord> {
@@ -131,17 +125,6 @@ impl ConsumerActivity {
     /// means reading it again.
     pub fn reached(&self, partition: u16) -> Offset {
         self.partition(partition).reached
-    }
-
-    /// Returns the number of records in the partition that the group never processed, because a commit or a seek jumped
-    /// over them.
-    pub fn skipped(&self, partition: u16) -> u64 {
-        self.partition(partition).skipped
-    }
-
-    /// Returns the first offset that the group jumped over when it last skipped records.
-    pub fn last_skipped(&self, partition: u16) -> Option<Offset> {
-        self.partition(partition).last_skipped
     }
 
     /// Returns when the consumer's `poll()` last returned records, or 0 if it never has.
@@ -205,36 +188,9 @@ impl ConsumerActivity {
         }
     }
 
-    /// Records that a consumer's position was set to `offset`, and counts the records that it jumps over.
+    /// Records that a consumer's position was set to `offset`.
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
-        let work = grown(&mut self.partitions, partition.into());
-        // `jumps` has the ranges that were skipped earlier. The group will now read those from `offset` on, so they no
-        // longer count. Those before it, such as what retention has deleted, stay skipped.
-        for (own, jump) in &mut self.jumps {
-            if *own == partition && offset < jump.end {
-                let end = offset.max(jump.start);
-                work.skipped -= (jump.end - end).offsets();
-                jump.end = end;
-            }
-        }
-        self.jumps.retain(|(_, jump)| !jump.is_empty());
-
-        if offset == 0 {
-            // The group reads the partition again from the start.
-            work.skipped = 0;
-        } else if let Some(position) = work.position {
-            // `reached` is the offset after the highest one that the group has ever finished.
-            let first_unread = position.max(work.reached);
-            if first_unread < offset {
-                work.last_skipped = Some(first_unread);
-                work.skipped += (offset - first_unread).offsets();
-                if self.jumps.len() == Self::MAX_JUMPS {
-                    self.jumps.pop_front();
-                }
-                self.jumps.push_back((partition, first_unread..offset));
-            }
-        }
-        work.position = Some(offset);
+        grown(&mut self.partitions, partition.into()).position = Some(offset);
     }
 
     #[inline]

@@ -3,7 +3,6 @@
 mod cause;
 mod overload;
 mod remedies;
-mod write_rates;
 
 pub use cause::BottleneckCause;
 pub use overload::{BROKER_LIMIT_PERMILLE, ConsumerLoad};
@@ -13,14 +12,14 @@ use super::{process_symptom, records_wait};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{GroupIndex, TopicIndex};
-use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
+use partitura_engine::observe::{ClusterView, ConsumerView, PartitionProgress, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_format::two_digits_rounded;
 
 /// The smallest number of waiting records that counts as a backlog.
 const MIN_RECORDS: u64 = 10;
 
-/// The reason why one group cannot keep up with one topic. All rates are measured over the last five seconds.
+/// The reason why one group cannot keep up with one topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bottleneck {
     /// The index of the topic in the setup.
@@ -68,7 +67,7 @@ impl Bottleneck {
     /// Returns the cause of the largest backlog of the topic and group in `focus`, or `None` if no records are piling
     /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
-        let view = write_rates::view_with_all_writers(focus);
+        let view = focus.view();
         // Brokers at their limit take precedence over any cause in the consumers.
         let Finding {
             cause,
@@ -94,7 +93,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let leaders = view.replicas.iter().filter(|replica| replica.is_leader);
     let unreplicated: u64 = leaders.map(|log| log.log_end.since(log.high_watermark).offsets()).sum();
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
-    let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
+    let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.sent_per_s)).sum();
     // Records pile up in the leaders or in the producers. The larger pile counts.
     let waiting = unreplicated.max(unsent);
     // Less than half a second's worth of records does not count as a backlog.
@@ -117,9 +116,10 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
 /// Returns the cause of the largest backlog among the partitions, or `None` if none has one.
 fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     // Up to a quarter of a second's worth of records are merely in flight.
-    let piles_up = |row: &&PartitionView| row.unprocessed >= MIN_RECORDS.max((row.in_per_s / 4).into());
+    let piles_up =
+        |row: &&PartitionView| row.progress.waiting >= MIN_RECORDS.max(row.progress.rates.in_per_s as u64 / 4);
     let behind = view.partitions.iter().filter(piles_up);
-    let partition = behind.max_by_key(|row| row.unprocessed)?;
+    let partition = behind.max_by_key(|row| row.progress.waiting)?;
     let index = partition.index;
     if partition.leader.is_none() {
         return Some(Finding::new(
@@ -209,11 +209,11 @@ impl LaggingConsumer<'_> {
 
         let owned = self.consumer.owned.iter();
         let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
-        let processed_per_s: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
+        let processed_per_s: f64 = rows.map(|row| row.progress.rates.out_per_s).sum();
         // A busy consumer can also leave a partition untouched for seconds, while it works on another one. So it counts
         // as idle only below half of its capacity.
         let is_below_half = |capacity: f64| processed_per_s < capacity / 2.0;
-        let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(is_below_half);
+        let is_idle = self.partition.progress.rates.out_per_s == 0.0 && self.capacity().is_none_or(is_below_half);
         let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
     }
@@ -225,7 +225,7 @@ impl LaggingConsumer<'_> {
             return None;
         }
         let admitted = 1e6 * f64::from(self.focus.group().application.batch_size) / lock_us as f64;
-        let arriving: f64 = self.view.partitions.iter().map(|row| f64::from(row.in_per_s)).sum();
+        let arriving: f64 = self.view.partitions.iter().map(|row| row.progress.rates.in_per_s).sum();
         let [arrive, admits] = [arriving, admitted].map(two_digits_rounded);
         let sentence = format!("{arrive} records arrive a second, and a lock in the database admits {admits}");
         (arriving > admitted).then(|| Finding::new(BottleneckCause::Lock, sentence))
@@ -250,7 +250,7 @@ impl LaggingConsumer<'_> {
             consumer: self.consumer,
             consumers: running.clone().count(),
             capacity,
-            of_partition: self.partition.in_per_s.into(),
+            of_partition: self.partition.progress.rates.in_per_s,
             of_consumer: rate(self.consumer),
             of_group: running.map(|one| rate(one)).sum(),
         };
@@ -260,20 +260,14 @@ impl LaggingConsumer<'_> {
     /// Returns the cause for a consumer that has enough capacity: it is either catching up, or losing time between
     /// records.
     fn pace(&self) -> Finding {
-        let PartitionView {
-            index,
-            in_per_s,
-            out_per_s,
-            unprocessed,
-            ..
-        } = *self.partition;
-        let arriving = two_digits_rounded(in_per_s.into());
-        let done = two_digits_rounded(out_per_s.into());
-        if out_per_s > in_per_s {
-            let gain = two_digits_rounded((out_per_s - in_per_s).into());
+        let index = self.partition.index;
+        let PartitionProgress { waiting, rates, .. } = self.partition.progress;
+        let [arriving, done] = [rates.in_per_s, rates.out_per_s].map(two_digits_rounded);
+        if rates.out_per_s > rates.in_per_s {
+            let gain = two_digits_rounded(rates.out_per_s - rates.in_per_s);
             let sentence = format!(
                 "{} in P{index} from before, {gain} fewer each second",
-                records_wait(unprocessed)
+                records_wait(waiting)
             );
             return Finding::new(BottleneckCause::CatchingUp, sentence);
         }

@@ -1,6 +1,7 @@
 //! Tests of what a reader sees while the lessons play.
 
 mod agreement;
+mod controls;
 mod motion;
 mod terms;
 

@@ -133,19 +133,17 @@ fn is_held_up(after: &Aftermath, partition: u16) -> bool {
 
 fn recovery(after: &Aftermath, before: HotPartition) -> Recovery {
     let partition = before.index;
-    let view = after.focus.view();
-    let row = view.partitions.get(usize::from(partition));
-    // The trend is that of all partitions of its consumer, which may be working on another one.
-    let shrinks = row.is_some_and(|row| row.out_per_s > row.in_per_s);
+    let progress = after.focus.progress();
+    let row = progress.get(usize::from(partition));
     // A lag that was small from the start says nothing about the salt until it has fallen.
-    let is_small = row.is_some_and(|row| row.unprocessed < CAUGHT_UP.min(before.unprocessed));
+    let is_small = row.is_some_and(|row| row.waiting < CAUGHT_UP.min(before.unprocessed));
     // Retention also takes a lag away. The deleted records lie ahead of the group until it resets its position.
-    let is_deleted = row.is_some_and(|row| row.deleted_ahead > 0) || after.action.since.has_reset_hot_partition;
+    let is_deleted = row.is_some_and(|row| row.has_deleted_ahead) || after.action.since.has_reset_hot_partition;
     if is_deleted {
         Recovery::NotYet
     } else if is_small {
         Recovery::CaughtUp
-    } else if shrinks && after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
+    } else if after.has(partition, SymptomKind::LagDrains) && !is_held_up(after, partition) {
         Recovery::CatchesUp
     } else {
         Recovery::NotYet

@@ -8,7 +8,7 @@ use crate::rates::utilization;
 use crate::real_clients::{SHORT_NAME, client_name};
 use crate::target::Target;
 use partitura_draw::Rect;
-use partitura_engine::observe::{ClusterView, ConsumerView, Drain};
+use partitura_engine::observe::{ClusterView, ConsumerView, PartitionProgress};
 use partitura_format::{compact_down, grouped};
 use partitura_lesson::Detail;
 
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
             .client_id
             .as_ref()
             .map(|id| client_name(&sheet.focus, id, SHORT_NAME)),
-        busy: utilization(sheet.run, sheet.focus, number),
+        busy: utilization(sheet.focus, number),
         severity: symptoms
             .of_consumer(number)
             .or(group_fault)
@@ -56,17 +56,23 @@ pub(super) fn draw(sheet: &mut Sheet, consumer: &ConsumerView, rect: Rect) {
         .value = Some(unprocessed(&sheet.shown.view, consumer));
 }
 
+/// The progress in each partition that a consumer owns.
+pub(super) fn progress<'v>(
+    view: &'v ClusterView,
+    consumer: &ConsumerView,
+) -> impl Iterator<Item = &'v PartitionProgress> {
+    let is_owned = |row: &&PartitionProgress| consumer.owned.iter().any(|owned| owned.partition == row.partition);
+    view.group.partitions.iter().filter(is_owned)
+}
+
 /// The lag of a consumer: the records in its partitions that it has not processed yet.
 pub(super) fn unprocessed(view: &ClusterView, consumer: &ConsumerView) -> u64 {
-    let owned = consumer.owned.iter();
-    let rows = owned.filter_map(|owned| view.partitions.get(usize::from(owned.partition)));
-    rows.map(|row| row.unprocessed).sum()
+    progress(view, consumer).map(|progress| progress.waiting).sum()
 }
 
 /// Returns the variants of a consumer's lag: with the time to catch up, as `lag 412`, and as a number.
 fn lag(sheet: &Sheet, consumer: &ConsumerView) -> Vec<String> {
-    let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
-    let slowest = drains::longest(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
+    let slowest = drains::longest(progress(&sheet.shown.view, consumer).map(|progress| progress.drain));
     let records = unprocessed(&sheet.shown.view, consumer);
     let lag = format!("lag {}", grouped(records));
     let with_time = drains::short(slowest).map(|when| format!("{lag} · {when}"));

@@ -9,7 +9,7 @@ use crate::real_clients::{LONG_NAME, client_name, producer_names};
 use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{
-    BrokerView, ClusterView, ConsumerView, DrainTime, GroupView, PartitionView, ReplicaView,
+    BrokerView, ClusterView, ConsumerView, DrainTime, GroupView, PartitionProgress, PartitionView, ReplicaView,
 };
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, percent_rounded, seconds_down};
@@ -205,13 +205,13 @@ pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica:
     }
     text.push('.');
 
-    if let Some(committed) = partition.committed {
+    if let Some(committed) = partition.progress.committed {
         text += &format!(
             " Committed {}: the next record to read after a restart.",
             grouped(committed.0)
         );
     }
-    if partition.position.is_none() && partition.committed.is_some() {
+    if partition.progress.position.is_none() && partition.progress.committed.is_some() {
         text += " No consumer owns it now.";
     }
 
@@ -242,7 +242,7 @@ pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: 
     if behind > 0 {
         text += &format!(" It is {} behind.", grouped(behind));
     }
-    if let Some(position) = partition.position {
+    if let Some(position) = partition.progress.position {
         text += &format!(" Position {}: the next one to process.", grouped(position.0));
     }
     text
@@ -303,7 +303,7 @@ fn perf_test(focus: Focus) -> Option<String> {
 
 /// The other groups of the topic, each with its committed lag: `billing committed lag 4`.
 pub(super) fn other_groups(view: &ClusterView) -> Option<String> {
-    let lag = |group: &GroupView| grouped(group.partitions.iter().map(|partition| partition.lag).sum());
+    let lag = |group: &GroupView| grouped(PartitionProgress::total_committed_lag(&group.partitions));
     let others = view.groups.iter().filter(|group| group.id != view.group.id);
     let others = Vec::from_iter(others.map(|group| format!("{} committed lag {}", group.id, lag(group))));
     (!others.is_empty()).then(|| others.join(", "))
@@ -352,15 +352,12 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     );
     text.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
 
-    let backlogs = sheet
-        .shown
-        .drains
-        .iter()
-        .filter(|drain| drain.when != DrainTime::Empty && owned.contains(&drain.partition));
+    let backlogs =
+        super::consumer::progress(&sheet.shown.view, consumer).filter(|progress| progress.drain != DrainTime::Empty);
     text.extend(
         backlogs
             .take(3)
-            .map(|drain| format!(" P{}: {}.", drain.partition, drains::describe(drain))),
+            .map(|progress| format!(" P{}: {}.", progress.partition, drains::describe(progress))),
     );
     text
 }

@@ -174,7 +174,7 @@ impl<'v> Replica<'v> {
         };
         let is_uncommitted = |offset| match is_down {
             // A dead broker has only the high watermark of its last checkpoint.
-            true => offset >= focus.readable_end(row.id) && !is_acknowledged(offset),
+            true => Some(offset) >= row.partition.progress.end && !is_acknowledged(offset),
             false => offset >= view.high_watermark,
         };
         let look = |record: &StoredRecord| match record.offset {

@@ -6,7 +6,6 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Colour, Course, Ink, Point, Rect, Route, around, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
-use partitura_engine::client::consumer::Consumer;
 use partitura_engine::sim::Focus;
 use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
@@ -129,13 +128,12 @@ pub(super) fn stack(sheet: &mut Sheet, bounds: Rect, records: u64, ink: Ink) {
 
 /// Returns the number of records below the high watermark that a consumer has not processed yet in its partitions.
 pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
-    let owned = sheet.focus.consumer(consumer).into_iter().flat_map(Consumer::owned);
-    let unread = owned.filter(|owned| owned.has_position).filter_map(|owned| {
-        let leader = sheet.focus.authoritative_image().leader(owned.partition)?;
-        let replica = sheet.focus.broker_of(leader)?.replica(owned.partition)?;
-        Some(replica.high_watermark().since(owned.processed).offsets())
-    });
-    unread.sum()
+    let world = sheet.focus.world();
+    let Some(group) = world.application_of(NodeId::Consumer(consumer)) else {
+        return 0;
+    };
+    let progress = world.on(sheet.focus.topic, group).progress_of_consumer(consumer);
+    progress.iter().map(|progress| progress.waiting).sum()
 }
 
 /// Formats a rate in bytes per second, such as `12.5 kB/s`.

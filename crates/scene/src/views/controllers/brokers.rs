@@ -150,7 +150,7 @@ fn replicas(sheet: &mut Sheet, partition: &PartitionView, layout: &ControllersLa
         replicas.filter_map(|&(broker, card)| Some((broker, card, world.replica_at(broker, id)?.log()))),
     );
     let logs = Vec::from_iter(replicas.iter().map(|(.., log)| *log));
-    let content = StripContent::aligned(&logs, partition.in_per_s.into());
+    let content = StripContent::aligned(&logs, partition.sent_per_s.into());
 
     for (broker, card, log) in replicas {
         let cell = replica_bounds(card);

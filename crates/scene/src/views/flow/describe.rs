@@ -28,12 +28,14 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
     let partitions = counted(flow.view.partitions.len() as u64, "partition");
     let reader = match &flow.share_group {
         Some(group) => format!("share group “{}”", group.id),
+        None if sheet.focus.group().is_stand_in => "consumers".to_owned(),
         None => format!("group “{}”", flow.view.group.id),
     };
     let topic = &sheet.focus.topic().name;
     let mut sentences = vec![format!(
         "Records flow through {partitions} of “{topic}” to the {reader}, and stay there."
     )];
+    sentences.extend(crate::computation::stale_metadata(flow.view.routing));
     sentences.extend(busiest_key(sheet, flow));
     // What the parts of the picture have said while they were drawn follows the introduction.
     sentences.append(&mut sheet.drawing.sentences);
@@ -44,7 +46,7 @@ pub(super) fn describe(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]
             .view
             .partitions
             .iter()
-            .map(|partition| (partition.unprocessed, partition.index))
+            .map(|partition| (partition.progress.waiting, partition.index))
             .max(),
     };
     match highest_lag {
@@ -95,7 +97,7 @@ fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
 
 /// Returns the tooltip of a partition's strip: its rate, its backlog and its symptoms.
 pub(super) fn partition(row: &Row) -> String {
-    let rate = rate_text(row.partition.in_per_s.into());
+    let rate = rate_text(row.partition.sent_per_s.into());
     let mut text = format!(
         "P{}: {rate} come, {} waiting",
         row.partition.index,
@@ -106,13 +108,13 @@ pub(super) fn partition(row: &Row) -> String {
         Some((committed, cursor)) if committed < cursor => {
             text += &format!(
                 ", {} processed but not committed",
-                grouped((cursor - committed).offsets())
+                grouped(row.records_in(committed..cursor))
             );
         }
         Some((committed, cursor)) if committed > cursor => {
             text += &format!(
                 ", {} committed but not processed",
-                grouped((committed - cursor).offsets())
+                grouped(row.records_in(cursor..committed))
             );
         }
         _ => {}

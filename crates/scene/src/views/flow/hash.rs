@@ -4,7 +4,7 @@
 use super::layout::Layout;
 use super::sources::{is_keyless, newest_key, partitioners};
 use super::{Flow, names};
-use crate::computation::{self, known_partitions};
+use crate::computation;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape, Tile};
 use partitura_engine::base::KeyId;
@@ -176,7 +176,7 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
 
 /// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys.
 fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Option<HashChain> {
-    let partitions = known_partitions(&flow.view);
+    let partitions = flow.view.routing.partitions;
     if partitions == 0 {
         return None;
     }

@@ -3,7 +3,6 @@
 use super::layout::Layout;
 use super::output::Output;
 use super::{Flow, sources};
-use crate::computation::known_partitions;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::SymptomMark;
 use partitura_draw::{Ink, Point, Rect, Shape};
@@ -84,7 +83,7 @@ pub(super) fn partitioner(sheet: &Sheet, flow: &Flow) -> String {
         // A real client chooses its partitions itself, by a rule that is not known here.
         "partitioner".to_owned()
     } else {
-        format!("hash mod {}", known_partitions(&flow.view))
+        format!("hash mod {}", flow.view.routing.partitions)
     }
 }
 
@@ -134,7 +133,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
     // In a close-up, and with several groups, each card has the name of its group instead.
     if !flow.is_close_up && flow.groups.len() == 1 {
         let right = output_left.map_or(sheet.size.0, |left| left - GAP);
-        group(flow, group_left, right).draw(sheet, layout.head, &mut shapes);
+        group(sheet, flow, group_left, right).draw(sheet, layout.head, &mut shapes);
     }
     if let Some((output, left)) = output.zip(output_left) {
         let head = Head::new("tail", left, sheet.size.0, output.heading(sheet));
@@ -144,7 +143,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
 }
 
 /// Returns the heading of the consumers: the name of their group or share group.
-fn group(flow: &Flow, left: f64, right: f64) -> Head {
+fn group(sheet: &Sheet, flow: &Flow, left: f64, right: f64) -> Head {
     if let Some(group) = &flow.share_group {
         return Head {
             name: group.id.clone(),
@@ -152,6 +151,9 @@ fn group(flow: &Flow, left: f64, right: f64) -> Head {
         };
     }
 
+    if sheet.focus.group().is_stand_in {
+        return Head::new("consumers", left, right, "No group");
+    }
     Head {
         name: flow.view.group.id.clone(),
         leads: Some((ViewId::Groups, "Who owned which partition when, and each rebalance")),

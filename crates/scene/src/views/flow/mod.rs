@@ -21,6 +21,7 @@ pub(super) use legend::legend;
 use crate::drawing::Sheet;
 use layout::{Layout, Parts};
 use output::Output;
+use partitura_engine::apps::application::NeverRead;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
@@ -43,6 +44,8 @@ struct Flow<'r> {
     view: Rc<ClusterView>,
     symptoms: Rc<Symptoms>,
     traffic: &'r Traffic,
+    /// The records of each partition that the shown group has passed without processing them.
+    never_read: Vec<NeverRead>,
     /// The groups that have cursors. The shown one is the first.
     groups: Vec<Group<'r>>,
     /// The share group that is drawn instead of the consumer group.
@@ -64,6 +67,11 @@ struct Group<'r> {
 }
 
 impl<'r> Flow<'r> {
+    fn never_read(&self, partition: u16) -> u64 {
+        let never_read = self.never_read.get(usize::from(partition));
+        never_read.map_or(0, |never_read| never_read.records)
+    }
+
     /// Collects what all parts of the picture of `topic` are drawn from, and decides which groups and details it shows.
     fn new(sheet: &Sheet<'r>, topic: TopicId) -> Self {
         let shown = sheet.shown;
@@ -107,6 +115,7 @@ impl<'r> Flow<'r> {
             view,
             symptoms: shown.marked_symptoms(),
             traffic: &sheet.run.projections().traffic,
+            never_read: focus.missed().partitions,
             groups,
             // A share group has no column of keys, because the many lines to its members need the space.
             has_keys: wants_keys && share_group.is_none(),

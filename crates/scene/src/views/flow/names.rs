@@ -154,8 +154,9 @@ fn pointed_names(
 /// Whether the group has passed a record without processing it. Such a record is only counted.
 fn is_skipped(flow: &Flow, record: &NamedRecord) -> bool {
     let partition = flow.view.partitions.get(usize::from(record.partition));
-    let is_passed = record.offset.is_some() && record.offset < partition.and_then(|partition| partition.position);
-    is_passed && record.handled.is_none() && flow.traffic.work.skipped(record.partition) > 0
+    let is_passed =
+        record.offset.is_some() && record.offset < partition.and_then(|partition| partition.progress.position);
+    is_passed && record.handled.is_none() && flow.never_read(record.partition) > 0
 }
 
 fn tracked<'r>(flow: &Flow<'r>, id: RecordId) -> Option<&'r NamedRecord> {

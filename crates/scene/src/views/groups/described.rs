@@ -2,7 +2,8 @@
 //! widths are those of `ConsumerGroupCommand`; an assignment is written as in KIP-1099. The simulation has no
 //! addresses, so the name of a host is that of its process.
 
-use partitura_engine::observe::{GroupPartitionView, GroupView, MemberView};
+use partitura_engine::base::OffsetSpan;
+use partitura_engine::observe::{GroupView, MemberView, PartitionProgress};
 use partitura_format::time_down;
 
 /// The placeholder for a missing value.
@@ -48,20 +49,27 @@ pub fn command(group: &str, members: bool) -> String {
 
 /// Returns the table that `kafka-consumer-groups.sh --describe` prints: the offsets and the lag of each partition.
 pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
-    let row = |partition: &GroupPartitionView| {
+    let row = |partition: &PartitionProgress| {
         let owner = group
             .member_list
             .iter()
             .find(|member| member.assigned.contains(&partition.partition));
         let number = |n: Option<u64>| n.map_or_else(|| MISSING.to_owned(), |n| n.to_string());
+        let end = if partition.has_leader { partition.end } else { None };
         let mut row = vec![
             group.id.clone(),
             topic.to_owned(),
             partition.partition.to_string(),
             number(partition.committed.map(|offset| offset.0)),
-            number(partition.end.map(|offset| offset.0)),
-            // Without a committed offset or a log end, the lag is unknown.
-            number(partition.committed.and(partition.end).map(|_| partition.lag)),
+            // The tool asks the leader for the end. Without that or a committed offset, it knows no lag.
+            number(end.map(|offset| offset.0)),
+            number(
+                partition
+                    .committed
+                    .and(end)
+                    .and(partition.committed_lag)
+                    .map(OffsetSpan::offsets),
+            ),
         ];
         row.extend(member_columns(group, owner));
         row
@@ -75,10 +83,7 @@ pub fn offsets(group: &GroupView, topic: &str) -> DescribeTable {
 
 /// Returns each partition's lag as a duration, in the row order of [`offsets`].
 pub fn lags(group: &GroupView) -> Vec<String> {
-    let lag = |part: &GroupPartitionView| match part.lag {
-        0 => MISSING.to_owned(),
-        _ => time_down(part.lag_us),
-    };
+    let lag = |part: &PartitionProgress| part.lag_us.map_or(MISSING.to_owned(), time_down);
     group.partitions.iter().map(lag).collect()
 }
 
@@ -189,16 +194,14 @@ impl DescribeTable {
 mod tests {
     use super::*;
     use partitura_engine::base::Offset;
+    use partitura_engine::observe::DrainTime;
 
     fn group() -> GroupView {
-        let part = |partition, committed: Option<u64>, lag| GroupPartitionView {
-            partition,
+        let part = |partition, committed: Option<u64>, lag| PartitionProgress {
             committed: committed.map(Offset),
             end: Some(Offset(41)),
-            lag,
-            lag_us: 2_850_000,
-            owner: None,
-            unowned_us: 0,
+            lag_us: Some(2_850_000),
+            ..crate::playing::progress(partition, lag, DrainTime::Empty)
         };
         GroupView {
             id: "readers".to_owned(),
@@ -253,7 +256,7 @@ readers orders 1          -               41              -               -     
     #[test]
     fn without_a_leader_the_log_end_is_unknown() {
         let mut group = group();
-        group.partitions[0].end = None;
+        group.partitions[0].has_leader = false;
         let row = &offsets(&group, "orders").rows[0];
         assert_eq!(row[3..6], ["38", "-", "-"]);
     }

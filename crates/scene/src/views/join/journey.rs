@@ -231,7 +231,7 @@ fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
             let id = (record.subject, record.sequence);
             let sightings = seen.or_default((role == TopicRole::Table, id));
             sightings.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
-            sightings.value = sightings.value.or(record.value.filter(|value| *value != ValueId::NULL));
+            sightings.value = sightings.value.or(record.value.filter(|value| !value.is_null()));
         }
     }
 }

@@ -76,16 +76,8 @@ impl GroupReadProgress {
             return None;
         }
 
-        let owner = members
-            .clone()
-            .find(|member| Some(member.node.number()) == partition.owner);
-        let owned = members
-            .flat_map(|member| &member.owned)
-            .find(|owned| owned.partition == id.index);
-        // Without a position, the group stands where its lag is counted from: at its committed offset, or else where
-        // `auto.offset.reset` has put it.
-        let start = focus.lag_start(&group.id, id, partition.committed);
-        let position = owned.map_or(start, |owned| owned.processed.max(start));
+        let owner = members.find(|member| Some(member.node.number()) == partition.owner);
+        let position = partition.next?;
 
         let is_read_committed = focus.group().reads_committed();
         // Both predicates take the index of a column. A skipped record is one that the failure policy has given up.
@@ -125,7 +117,7 @@ impl GroupReadProgress {
             got: (0..strip.columns.len()).filter(is_processed).collect(),
             skipped: (0..strip.columns.len()).filter(is_skipped).collect(),
             metrics: committed,
-            lag: partition.lag,
+            lag: partition.committed_lag?.offsets(),
             // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })

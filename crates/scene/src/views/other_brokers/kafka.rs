@@ -23,6 +23,7 @@ struct Lane<'r> {
     log: &'r Log,
     /// The offset of the first record that the group has not processed.
     position: Offset,
+    waiting: u64,
     is_blocked: bool,
 }
 
@@ -40,7 +41,7 @@ pub(super) fn members(view: &ClusterView) -> impl Iterator<Item = &ConsumerView>
 pub(super) fn draw(sheet: &mut Sheet, row: &ProductRow) {
     let view = sheet.shown.own_view(sheet.run);
     let lanes = shown_lanes(sheet, &view);
-    let waiting: u64 = view.partitions.iter().map(|partition| partition.unprocessed).sum();
+    let waiting: u64 = view.partitions.iter().map(|partition| partition.progress.waiting).sum();
     let note = if view.partitions.len() > MAX_LANES {
         format!("{MAX_LANES} of {} partitions", view.partitions.len())
     } else if view.groups.len() > 1 {
@@ -95,13 +96,12 @@ fn shown_lanes<'r>(sheet: &Sheet<'r>, view: &ClusterView) -> Vec<Lane<'r>> {
     let lane = |partition: &PartitionView| {
         let id = sheet.focus.topic_id()?.partition_at(partition.index);
         let log = sheet.run.world().log_of(id)?;
-        // A group that has not read yet has all records before it.
-        let position = partition.position.or(partition.committed).unwrap_or(log.start());
-        let position = position.min(log.end()).max(log.start());
+        let position = partition.progress.next?.min(log.end());
         Some(Lane {
             id,
             log,
             position,
+            waiting: partition.progress.waiting,
             is_blocked: sheet.run.record_that_blocks(id, position).is_some(),
         })
     };
@@ -118,7 +118,6 @@ impl Lane<'_> {
         let index = self.id.index;
         let id = format!("lane-{index}");
         let bounds = row.lane(place);
-        let waiting = self.log.end() - self.position;
         let symptoms = sheet.shown.marked_symptoms();
         let symptom = symptoms.of_partition_in(index, SymptomArea::Reading);
         let picture = LogPicture {
@@ -154,11 +153,11 @@ impl Lane<'_> {
         sheet.records_on_ribbon(Party::Producers, self.id, &ribbon, slot);
         sheet.records_on_line(sheet.focus.group, self.id, &line);
 
-        let kept = counted((self.log.end() - self.log.start()).offsets(), "job");
-        let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(waiting.offsets()));
+        let kept = counted(self.log.records(), "job");
+        let description = format!("P{index} keeps {kept}. Not processed: {}.", grouped(self.waiting));
         let target = Target::Partition(index);
         sheet.target(target, strip.rect);
-        sheet.hotspot(id, strip.rect, description, Click::on(target)).value = Some(waiting.offsets());
+        sheet.hotspot(id, strip.rect, description, Click::on(target)).value = Some(self.waiting);
     }
 }
 

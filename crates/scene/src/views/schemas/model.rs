@@ -159,13 +159,19 @@ impl<'r> ReaderState<'r> {
     /// schemas. `next` is the schema of the oldest record that the group has yet to process.
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
         let topic = sheet.focus;
-        let mut backlog = 0;
+        let backlog = sheet
+            .shown
+            .own_view(sheet.run)
+            .group
+            .partitions
+            .iter()
+            .map(|progress| progress.waiting)
+            .sum();
         // The time and the schema id of the next record in each partition.
         let mut heads = Vec::new();
         for (index, replica) in topic.indexed_leaders_or_longest() {
             let log = replica.log();
             let from = sheet.group_position(index, log);
-            backlog += (log.end() - from).offsets();
             heads.extend(StoredRecord::at(log, from).map(|record| (record.sent_us, schema_id(topic, log, from))));
         }
         let oldest_id = heads.into_iter().min().and_then(|(_, id)| id);

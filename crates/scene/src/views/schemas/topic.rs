@@ -84,11 +84,10 @@ pub(super) fn draw(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayo
         sheet.layer(format!("{id}-lines"), shapes);
         sheet.records_on_ribbon(Party::System(System::Service), partition, &ribbon, slot);
         sheet.records_on_line(model.topic.group, partition, &line);
-        let description = format!(
-            "P{index} has {} to read.",
-            counted((log.end() - next).offsets(), "record")
-        );
-        sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some((log.end() - next).offsets());
+        let progress = model.topic.progress();
+        let waiting = progress.get(usize::from(index)).map_or(0, |progress| progress.waiting);
+        let description = format!("P{index} has {} to read.", counted(waiting, "record"));
+        sheet.hotspot(id, row.strip, description, Click::NOTHING).value = Some(waiting);
     }
 
     let name = &model.topic.topic().name;

@@ -3,7 +3,7 @@
 use super::card::{Ports, RowKind};
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
-use super::topics::{positions, restored_share};
+use super::topics::restored_share;
 use crate::drawing::Sheet;
 use crate::rates::usual_rate;
 use partitura_draw::{Course, Ink, PathData, Point, Shape};
@@ -218,10 +218,13 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
         }
         // From each partition to the consumer that owns it.
         (_, Part::Group) => {
-            let topic = from.focus.topic_id();
-            let owned = positions(to.focus)
+            let read = to.focus.world().on(from.focus.topic, to.focus.group);
+            let owned = read
+                .progress()
                 .into_iter()
-                .filter(|(id, ..)| Some(id.topic) == topic);
+                .filter(|progress| progress.position.is_some());
+            let owned =
+                owned.filter_map(|progress| Some((read.topic_id()?.partition_at(progress.partition), progress.owner?)));
             let rows = |index, owner| {
                 [
                     Some(RowKind::Partition(index)),
@@ -229,7 +232,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 ]
             };
             owned
-                .map(|(id, _, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
+                .map(|(id, owner)| (rows(id.index, owner), traffic.flow(Party::Group(to.focus.group), id)))
                 .collect()
         }
         (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),

@@ -181,7 +181,10 @@ impl<'w> Graph<'w> {
     /// Adds the topics of one region, with their writers and their readers.
     fn add_region(&mut self, world: &'w World, region: Region) {
         let regions = &world.setup().systems.regions;
-        for topic in world.topics().filter(|topic| topic.framework().is_none()) {
+        for topic in world
+            .topics()
+            .filter(|topic| topic.framework().is_none() && !topic.is_deleted())
+        {
             let name = &topic.topic().name;
             // `concerns` is true for the mirrored topic, and for the remote topic that MirrorMaker copies into.
             let is_in_mirroring = regions.concerns(name);

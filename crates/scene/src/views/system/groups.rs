@@ -3,7 +3,7 @@
 use super::card::{Card, CardRow, Heading, RowKind};
 use super::graph::{Part, real_outputs};
 use super::layout::STORE;
-use super::topics::{click, positions};
+use super::topics::click;
 use crate::destination::Destination;
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
@@ -18,7 +18,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
-use partitura_engine::observe::{ShareGroupView, ShareMemberView};
+use partitura_engine::observe::{PartitionProgress, ShareGroupView, ShareMemberView};
 use partitura_engine::sim::{Focus, Selection};
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
@@ -35,20 +35,16 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let name = group.group().name();
     let application = &group.group().application;
     let symptoms = card.symptoms(group);
-    let positions = positions(group);
+    let topics = group.setup().topics_of(group.group).into_iter();
+    let progress = Vec::from_iter(topics.flat_map(|topic| group.world().on(topic, group.group).progress()));
     let view = card.sheet.shown.view.clone();
 
     let backlog_of = |number: u8| -> u64 {
         if !shares_a_topic {
             return 0;
         }
-        let owned = positions.iter().filter(|(.., owner)| *owner == number);
-        let lags = owned.filter_map(|(id, position, _)| {
-            // The end is that of the leader or, if there is none, of the replica with the longest log.
-            let end = group.world().leader_or_longest_replica(*id)?.high_watermark();
-            Some(end.since((*position)?).offsets())
-        });
-        lags.sum()
+        let owned = progress.iter().filter(|progress| progress.owner == Some(number));
+        owned.map(|progress| progress.waiting).sum()
     };
 
     let member = |(number, app): (u8, &ConsumerApp)| {
@@ -67,7 +63,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         };
         let has_partitions = app.consumer().owned().len() > 0;
         ConsumerLook {
-            busy: utilization(card.sheet.run, group, number),
+            busy: utilization(group, number),
             shows_busy: true,
             severity: symptoms.of_node(node).map(|symptom| symptom.severity),
             notes,
@@ -89,7 +85,10 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         counted(count as u64, "consumer"),
         // The group has only real clients, and no broker knows what those have processed.
         if group.is_group_of_real_clients() {
-            format!("committed lag {}", grouped(committed_lag(group)))
+            format!(
+                "committed lag {}",
+                grouped(PartitionProgress::total_committed_lag(&progress))
+            )
         } else {
             format!("{} processed", grouped(group.sink().applied))
         },
@@ -158,23 +157,6 @@ fn standstill(group: Focus) -> Option<SymptomMark> {
         label: label.to_owned(),
         sentence: sentence.to_owned(),
     })
-}
-
-/// Returns the group's lag by committed offsets, summed over all its topics.
-fn committed_lag(group: Focus) -> u64 {
-    let topics = group.setup().topics_of(group.group).into_iter();
-    let ids = topics.map(|topic| group.world().on_topic(topic)).flat_map(|topic| {
-        (0..topic.partition_count()).filter_map(move |index| Some(topic.topic_id()?.partition_at(index)))
-    });
-    let lags = ids.filter_map(|id| {
-        let committed = group.committed_offset(group.group().name(), id).flatten();
-        // The end is that of the leader or, if there is none, of the replica with the longest log.
-        let end = group.world().leader_or_longest_replica(id)?.high_watermark();
-        // Without a commit, the lag counts from where `auto.offset.reset` has put the group, or from the log start.
-        let start = group.lag_start(group.group().name(), id, committed);
-        Some(end.since(start).offsets())
-    });
-    lags.sum()
 }
 
 /// Draws the card of a share group, with a row for each member.

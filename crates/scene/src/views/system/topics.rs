@@ -11,37 +11,18 @@ use partitura_engine::apps::application::{ConsumerRole, Restore};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::command::Region;
-use partitura_engine::observe::TierView;
+use partitura_engine::log::Log;
+use partitura_engine::observe::{PartitionProgress, TierView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, time_down};
 use partitura_lesson::ViewId;
-use partitura_run::projections::system::{Party, RecordFlow};
 use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
 /// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
 const TRANSIENT_BACKLOG: u64 = 9;
-
-/// Returns each partition that a running consumer of the group owns, with the next offset to process and the consumer's
-/// number. A real member has no known offset until it fetches or its group commits.
-pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Option<Offset>, u8)> {
-    let running = group
-        .own_apps()
-        .filter(|(number, _)| group.is_alive(NodeId::Consumer(*number)));
-    let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
-    let mut positions: Vec<_> = owned
-        .filter(|(owned, _)| owned.has_position)
-        .map(|(owned, number)| (owned.partition, Some(owned.processed), number))
-        .collect();
-    // For a real client, only the offset up to which it has fetched is known.
-    for member in group.own_real_members() {
-        let partitions = member.partitions.iter();
-        positions.extend(partitions.map(|id| (*id, group.position_of(&member, *id), member.number)));
-    }
-    positions
-}
 
 /// Returns the progress of the group's state restore, from 0 to 1. `None` unless a restore of the kind `from` is
 /// running.
@@ -55,51 +36,26 @@ pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / total.max(1) as f64)
 }
 
-/// A group or share group that reads a topic, with its positions.
+/// A group or share group that reads a topic, with its progress there.
 struct Reader<'n, 'w> {
     node: &'n Node<'w>,
-    positions: Vec<(PartitionId, Option<Offset>, u8)>,
+    progress: Vec<PartitionProgress>,
     restored: Option<f64>,
     symptoms: Rc<Symptoms>,
 }
 
 impl Reader<'_, '_> {
-    /// Returns the next offset that the group reads in the partition: its consumer's position, or else its committed
-    /// offset, or else an estimate.
-    fn next_offset(&self, card: &Card, id: PartitionId, replica: &Replica) -> Offset {
-        let focus = self.node.focus;
-        // A share group has no single position, so the offset follows from its lag.
+    /// Returns the next offset that the group reads in the partition, and the records that wait for it.
+    fn backlog(&self, index: u16, log: &Log) -> Option<(Offset, u64)> {
         if let Part::ShareGroup(_, group) = &self.node.part {
-            let lag = group
-                .partitions
-                .iter()
-                .find(|state| state.partition == id.index)
-                .map_or(0, |state| state.lag);
-            return replica.high_watermark().saturating_sub(lag);
+            let state = group.partitions.iter().find(|state| state.partition == index)?;
+            // A share group has no single position, so the offset follows from its lag.
+            return Some((log.end().saturating_sub(state.lag), state.lag));
         }
+        let progress = self.progress.get(usize::from(index))?;
         // While the group restores its state by replaying the topic, the cursor shows that progress.
-        if let Some(share) = self.restored {
-            return Offset((share * replica.high_watermark().0 as f64) as u64);
-        }
-
-        // The offset after the highest one that the group has consumed.
-        let reached = card
-            .traffic
-            .flow(Party::Group(focus.group), id)
-            .map_or(Offset::ZERO, RecordFlow::reached);
-        let position = self
-            .positions
-            .iter()
-            .find(|(other, ..)| *other == id)
-            .and_then(|(_, position, _)| *position);
-        let committed = || focus.committed_offset(focus.group().name(), id).flatten();
-        // A group whose consumers have not processed anything yet may start at the end of the log, so it shows no lag.
-        let fallback = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
-            replica.high_watermark()
-        } else {
-            reached
-        };
-        position.or_else(committed).unwrap_or(fallback)
+        let restored = self.restored.map(|share| Offset((share * log.end().0 as f64) as u64));
+        Some((restored.or(progress.next)?, progress.waiting))
     }
 }
 
@@ -111,7 +67,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         .iter()
         .map(|node| Reader {
             node,
-            positions: positions(node.focus),
+            progress: topic.world().on(topic.topic, node.focus.group).progress(),
             // The progress of a reader that restores its state by replaying this topic.
             restored: restored_share(node.focus, Restore::Replay),
             symptoms: match node.part {
@@ -245,28 +201,19 @@ fn lane<'w>(
 ) -> CardLane<'w> {
     let log = replica.log();
     let end = replica.high_watermark();
-    let cursor = |reader: &Reader| reader.next_offset(card, id, replica).max(log.start()).min(end);
-    let slowest = readers.iter().min_by_key(|reader| cursor(reader));
-    let mut cursors: Vec<Offset> = readers.iter().map(cursor).collect();
+    let backlogs = readers
+        .iter()
+        .filter_map(|reader| Some((reader, reader.backlog(id.index, log)?)));
+    let slowest = backlogs.clone().max_by_key(|(_, (_, waiting))| *waiting);
+    let mut cursors: Vec<Offset> = backlogs.map(|(_, (next, _))| next.max(log.start()).min(end)).collect();
     if readers.is_empty()
         && let Some(share) = restored
     {
         cursors.push(Offset((share * end.0 as f64) as u64));
     }
 
-    // The backlog is that of the slowest cursor. It counts as 0 if only transaction markers are left, which take
-    // offsets but are not records.
-    let has_record = |from: &Offset| {
-        log.entries_between(*from, end)
-            .any(|entry| !entry.batch.records().is_empty())
-    };
-    let waiting = cursors
-        .iter()
-        .copied()
-        .min()
-        .filter(has_record)
-        .map_or(0, |from| (end - from).offsets());
-    let symptom = slowest.and_then(|reader| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
+    let waiting = slowest.map_or(0, |(_, (_, waiting))| waiting);
+    let symptom = slowest.and_then(|(reader, _)| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
     CardLane {
         cursors,
         waiting,

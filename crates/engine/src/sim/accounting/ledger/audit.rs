@@ -2,18 +2,30 @@
 //! records.
 
 use super::application_repeats::ApplicationDuplicates;
-use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId, RecordSet};
+use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId, RecordSet, ShortMap};
 use crate::log::Log;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 use crate::wire::PartitionState;
 use smart_default::SmartDefault;
+use std::ops::Range;
 
 /// The records found in the authoritative logs of one topic, by partition.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Audit {
     partitions: Vec<PartitionAudit>,
     repeats: ApplicationDuplicates,
+    /// What was lost when the topic's deletion was requested. No log can tell afterwards.
+    pub(super) before_deletion: Losses,
+}
+
+/// The acknowledged records that a topic has lost.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Losses {
+    /// The ordinals of each producer in each partition.
+    pub(super) of_producers: ShortMap<(NodeId, u16), Vec<Range<u32>>>,
+    /// The number of records of applications and systems in each partition.
+    pub(super) relayed: Vec<u64>,
 }
 
 /// Records found in the log of one partition.

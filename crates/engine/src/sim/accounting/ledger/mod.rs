@@ -19,12 +19,12 @@ mod real_repeats;
 mod real_retries;
 mod real_write;
 
-pub(in crate::sim) use audit::{Audit, AuthoritativeReplica};
+pub(crate) use audit::{Audit, AuthoritativeReplica};
 pub(in crate::sim) use real_clients::PartitionLedger;
 pub(in crate::sim) use real_repeats::RecentRecords;
 pub(in crate::sim) use real_write::RealWrite;
 
-use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, grown};
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, TopicIndex, grown};
 use crate::node::Shortcut;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
@@ -122,7 +122,7 @@ impl Focus<'_> {
 
         // Count the records that were acknowledged to applications and systems, and that no partition has any more.
         let lost_relayed = if self.is_deleted() {
-            Vec::new()
+            self.audits[self.topic].before_deletion.relayed.clone()
         } else {
             audit.lost_relayed(*self)
         };
@@ -242,10 +242,11 @@ impl Focus<'_> {
 
     /// Returns the ordinals of a producer's lost records: acknowledged, but neither in the leader's log nor in flight
     /// (with acks=0, a producer does not wait for their arrival). Records held by a network cut count as lost until
-    /// they arrive. A deleted topic has none.
+    /// they arrive. A deleted topic has those that it had lost before.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
         if self.is_deleted() {
-            return Vec::new();
+            let losses = &self.audits[self.topic].before_deletion.of_producers;
+            return losses.get(&(producer, partition)).cloned().unwrap_or_default();
         }
         let mut missing = self.absent_ordinals(audit, producer, partition);
         if missing.is_empty() {
@@ -390,6 +391,25 @@ fn cut(range: Range<u32>, without: &Range<u32>) -> impl Iterator<Item = Range<u3
 }
 
 impl World {
+    /// Remembers what a topic has lost, because it is about to be deleted.
+    pub(crate) fn keep_losses(&mut self, topic: TopicIndex) {
+        let focus = self.on_topic(topic);
+        if focus.is_deleted() {
+            return;
+        }
+        let audit = focus.audited();
+        let mut losses = audit::Losses {
+            relayed: audit.lost_relayed(focus),
+            ..Default::default()
+        };
+        for (producer, partition, _) in focus.writes().ledger.lanes() {
+            losses
+                .of_producers
+                .insert((producer, partition), focus.lost(&audit, producer, partition));
+        }
+        self.audits[topic].before_deletion = losses;
+    }
+
     /// Reads the new records in the logs, so that later queries need not.
     pub(crate) fn audit(&mut self) {
         if !self.shortcuts.take(Shortcut::IncrementalAudit) {

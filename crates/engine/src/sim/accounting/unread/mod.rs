@@ -112,7 +112,9 @@ impl<'w> Focus<'w> {
             resumes_at.unwrap_or(Offset::ZERO)
         } else {
             // The next offset that the consumer of the partition will process, if it has one.
-            position = self.owner_with_position(group, partition).map(|owned| owned.processed);
+            position = self
+                .owner_with_position(group, partition)
+                .map(|(_, owned)| owned.processed);
             let next = self.next_to_read(group, partition, log.start());
             // If the log has diverged below the commit, the group reads again from there. Otherwise it continues at
             // `next`, or at the log start if that is beyond the end.

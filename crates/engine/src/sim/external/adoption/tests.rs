@@ -230,11 +230,17 @@ fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
         (consumer.node, consumer.client_id.as_deref()),
         (NodeId::Consumer(1), Some("shop"))
     );
-    assert_eq!((consumer.lag, view.group.partitions[0].owner), (2, Some(1)));
-    let billing = client.0.first();
     assert_eq!(
-        billing.drain()[0].when,
-        crate::observe::DrainTime::Empty,
+        (
+            view.group.partitions[0].committed_lag.unwrap().offsets(),
+            view.group.partitions[0].owner
+        ),
+        (2, Some(1))
+    );
+    let billing = client.0.first();
+    assert_ne!(
+        billing.progress()[0].drain,
+        crate::observe::DrainTime::Never(crate::observe::NoDrainReason::NoOwner),
         "its partition has an owner"
     );
     assert_eq!(

@@ -56,7 +56,7 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<ConsumerSlot<'v>> {
         sort_by_cached_key(&mut consumers, |consumer| {
             Reverse((
                 has_symptom(consumer),
-                lag_step(consumer.lag),
+                lag_step(consumer::unprocessed(cluster.view, consumer)),
                 first_row(consumer).is_some(),
             ))
         });

@@ -41,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) {
         if is_leader {
             if let Some(position) = stack.cursor {
                 if sheet.style.details.has(Detail::Commits)
-                    && let Some(committed) = row.partition.committed
+                    && let Some(committed) = row.partition.progress.committed
                     && strip.shows(committed.0)
                 {
                     shapes.extend(commit_mark(strip.border(committed.0), strip.rect));

@@ -74,7 +74,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
         .find(|consumer| consumer.owned.iter().any(|owned| owned.partition == partition.index));
     // The cursor marks the next offset that the group reads. Without an owner, that is the committed offset.
     let cursor = if has_consumers {
-        partition.position.or(partition.committed)
+        partition.progress.position.or(partition.progress.committed)
     } else {
         None
     };

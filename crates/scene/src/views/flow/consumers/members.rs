@@ -93,7 +93,7 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
         .as_ref()
         .map(|id| client_name(&sheet.focus, id, SHORT_NAME));
     if is_working && !flow.is_close_up {
-        look.busy = utilization(sheet.run, group.focus, node.number());
+        look.busy = utilization(group.focus, node.number());
     }
 
     let symptom = flow.symptoms.of_node(node);

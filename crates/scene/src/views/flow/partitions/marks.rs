@@ -111,7 +111,7 @@ fn commits(sheet: &mut Sheet, row: &Row, cursor: Offset, is_first: bool) -> Vec<
     };
     // Without a position the partition has no owner. The next one starts from the committed offset, and so repeats or
     // skips the records between that and the cursor.
-    let is_at_risk = row.partition.position.is_none() && committed != cursor;
+    let is_at_risk = row.partition.progress.position.is_none() && committed != cursor;
     // Unless the lesson's step is about commits, or records are at risk, the committed offset is only a small mark.
     let is_labelled = sheet.style.details.is_chosen(Detail::Commits) || is_at_risk;
     if !is_labelled && (row.strip.is_zoomed_out() || !row.strip.shows(committed.0)) {
@@ -156,11 +156,11 @@ fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<
         .work
         .reached(row.partition.index)
         .min(Offset(row.strip.end_offset()));
-    if !is_in_order || reached <= cursor || row.partition.position.is_none() {
+    if !is_in_order || reached <= cursor || row.partition.progress.position.is_none() {
         return None;
     }
 
-    let text = format!("{} read again", grouped((reached - cursor).offsets()));
+    let text = format!("{} read again", grouped(row.records_in(cursor..reached)));
     above(sheet, row, row.strip.border(cursor.0), Ink::Warn, &[text]);
     Some(frame(row, cursor, reached, Ink::Warn))
 }
@@ -205,14 +205,8 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
     }
 
     let ink = severity_ink(symptom.severity);
-    let rate_in = row.partition.in_per_s;
-    // Without an owner nothing is read, although the measured average takes seconds to fall to 0.
-    let rate_out = if row.partition.position.is_some() {
-        row.partition.out_per_s
-    } else {
-        0
-    };
-    let is_overloaded = symptom.kind == SymptomKind::LagGrows && rate_in > rate_out;
+    let rates = row.partition.progress.rates;
+    let is_overloaded = matches!(symptom.kind, SymptomKind::LagGrows | SymptomKind::LagStays);
     // The rates stay for `LABEL_MS` after the overload, so that they do not flicker.
     if !sheet.state.has_held((row.id, "overloaded"), is_overloaded, LABEL_MS) {
         return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);
@@ -222,14 +216,13 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
     // The rate in stands on the ribbon above the strip, and the rate out on the line to the consumer below it.
     let rate_y = row.bounds.ribbon_y(row.bounds.ribbon_width());
     for (rate, direction, y) in [
-        (rate_in, "in", rate_y),
-        (rate_out, "out", row.bounds.line_y(0, row.cursors.len())),
+        (rates.in_per_s, "in", rate_y),
+        (rates.out_per_s, "out", row.bounds.line_y(0, row.cursors.len())),
     ] {
-        // A recent sample keeps the text from flickering. Of the two texts, the first that fits is drawn.
-        let rate = sheet.steady((row.id, direction), rate.into()) as u32;
+        // Of the two texts, the first that fits is drawn.
         let texts = [
-            format!("{} a second {direction}", two_digits_rounded(rate.into())),
-            format!("{} {direction}", rate_text(rate.into())),
+            format!("{} a second {direction}", two_digits_rounded(rate)),
+            format!("{} {direction}", rate_text(rate)),
         ];
         let labels = texts.map(|text| sheet.text(x, y, ink, text).strong().middle());
         let fitting = Vec::from_iter(

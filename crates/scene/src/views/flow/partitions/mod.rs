@@ -149,10 +149,10 @@ fn look(row: &Row, record: &StoredRecord, has_handled: &dyn Fn(Offset) -> bool) 
             Some(in_flight) => in_flight.state != RecordState::Available,
             None => is_unlisted_finished(state, offset),
         }
-    } else if row.skipped > 0 || !row.partition.begun.is_empty() {
+    } else if row.skipped > 0 || !row.partition.progress.begun.is_empty() {
         // The cursor does not tell which records were skipped, or which ones the workers have finished early.
         has_handled(offset)
-    } else if row.partition.position.is_none()
+    } else if row.partition.progress.position.is_none()
         && let Some(committed) = row.committed
     {
         // What a crashed consumer has not committed is part of the backlog again.

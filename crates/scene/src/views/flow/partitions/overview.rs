@@ -87,7 +87,11 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     sheet.layer("lane-rest-read", vec![Ink::Soft.fill().faded(READ_OPACITY).path(read)]);
     sheet.layer("lane-rest-backlogs", backlogs.collect());
 
-    let most_waiting = rest.iter().map(|partition| partition.unprocessed).max().unwrap_or(0);
+    let most_waiting = rest
+        .iter()
+        .map(|partition| partition.progress.waiting)
+        .max()
+        .unwrap_or(0);
     let others = counted(rest.len() as u64, "other partition");
     let description = format!("{others}: at most {} waiting in each", grouped(most_waiting));
     let click = Click::to(ViewId::Brokers.into());
@@ -99,8 +103,8 @@ fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripConten
     let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
     let offsets = log.map_or(Offset::ZERO..Offset::ZERO, |log| log.start()..log.end());
     StripContent {
-        cursor: Some(offsets.end.saturating_sub(partition.unprocessed)),
+        cursor: partition.progress.next,
         offsets,
-        per_s: partition.in_per_s.into(),
+        per_s: partition.sent_per_s.into(),
     }
 }

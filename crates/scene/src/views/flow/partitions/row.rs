@@ -9,6 +9,7 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::{PartitionView, SharePartitionView};
 use partitura_lesson::Detail;
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+use std::ops::Range;
 
 /// A partition that has a row.
 pub(in crate::views::flow) struct Row<'f> {
@@ -19,6 +20,7 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(in crate::views::flow) bounds: RowBounds,
     pub(in crate::views::flow) strip: Strip,
     pub(super) content: StripContent,
+    skips_aborted: bool,
     /// The offsets of the named records.
     pub(super) named: Vec<Offset>,
     pub(super) high_watermark: Offset,
@@ -48,6 +50,11 @@ impl<'f> Row<'f> {
     /// The instance of the tiles in the topic's own logs.
     pub(in crate::views::flow) const INSTANCE: u16 = 0;
 
+    /// Counts the records at these offsets that the shown group gets.
+    pub(in crate::views::flow) fn records_in(&self, offsets: Range<Offset>) -> u64 {
+        self.log.map_or(0, |log| log.records_in(offsets, self.skips_aborted))
+    }
+
     /// Collects what the row of partition `index` shows. Its strip starts with the spacing `cells`, which holds until
     /// the topic's strips zoom out together.
     pub(super) fn new<'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds, cells: Pitch) -> Self {
@@ -67,22 +74,30 @@ impl<'f> Row<'f> {
             None if flow.share_group.is_some() => vec![None],
             None => cursors(sheet, flow, index, has_commits),
         };
-        // The first cursor is the shown group's. Count what retention has deleted ahead of it before it is clamped.
-        let expired = cursors[0].map_or(0, |cursor| start.since(cursor).offsets());
+        // What retention has deleted ahead of the shown group. Without a commit, that is no part of the lag.
+        let progress = &partition.progress;
+        let reached = progress
+            .committed
+            .map(|committed| progress.position.unwrap_or(committed));
+        let expired = reached.map_or(0, |reached| start.since(reached).offsets());
         cursors
             .iter_mut()
             .flatten()
             .for_each(|cursor| *cursor = (*cursor).clamp(start, end.max(start)));
         // Like the cursors, the committed offset is drawn no lower than the log start.
-        let committed = if has_commits { partition.committed } else { None };
+        let committed = if has_commits {
+            partition.progress.committed
+        } else {
+            None
+        };
         let committed = committed.map(|offset| offset.max(start));
 
         let waiting = match shared {
             Some(state) => state.lag,
             None if flow.share_group.is_some() => 0,
-            None => partition.unprocessed,
+            None => partition.progress.waiting,
         };
-        let skipped = skipped(sheet, flow, index);
+        let skipped = flow.never_read(index);
         // The records that the picture labels with a name.
         let named = names::named(sheet, flow)
             .into_iter()
@@ -90,7 +105,7 @@ impl<'f> Row<'f> {
         // The strip reaches back to the lowest cursor. It includes the committed offset only if the lesson step asks
         // for commits, or if the partition has no owner.
         let asks_for_commits = sheet.style.details.is_chosen(Detail::Commits);
-        let commit_in_view = if asks_for_commits || partition.position.is_none() {
+        let commit_in_view = if asks_for_commits || partition.progress.position.is_none() {
             committed
         } else {
             None
@@ -118,15 +133,15 @@ impl<'f> Row<'f> {
             bounds,
             strip: content.strip(bounds.strip, cells),
             content,
+            skips_aborted: sheet.focus.group().reads_committed(),
             named: named.filter_map(|record| record.offset).collect(),
-            high_watermark: sheet.focus.readable_end(id),
+            high_watermark: partition.progress.end.unwrap_or(end),
             cursors,
             committed,
             shared,
             waiting,
             skipped,
-            // Without a commit, the records before the log start are no part of the lag.
-            expired: if partition.committed.is_some() { expired } else { 0 },
+            expired,
             stuck,
             write_symptom,
             read_symptom,
@@ -153,35 +168,21 @@ fn cursors(sheet: &Sheet, flow: &Flow, index: u16, has_commits: bool) -> Vec<Opt
         let partition = group.view.partitions.get(usize::from(index))?;
         let name = group.focus.group().name();
         let has_consumers = group.view.consumers.iter().any(|consumer| *consumer.group == *name);
-        let next = partition.position.or(partition.committed);
-        if next.is_none() && has_consumers {
-            // A group that has neither read nor committed starts where its lag counts from.
-            return Some(group.focus.lag_start(name, flow.topic.partition_at(index), None));
-        }
-        next
+        partition
+            .progress
+            .next
+            .filter(|_| has_consumers || partition.progress.has_started())
     });
     let mut cursors: Vec<Option<Offset>> = cursors.collect();
 
     // A crashed consumer's last position stays visible until the next consumer takes over, to show what it had not
     // committed. Not so in an empty group, whose offsets may be reset, or with workers, which finish out of order.
-    let has_crashed = flow.view.partitions[usize::from(index)].position.is_none() && flow.view.group.members > 0;
+    let has_crashed =
+        flow.view.partitions[usize::from(index)].progress.position.is_none() && flow.view.group.members > 0;
     if has_commits && has_crashed && sheet.focus.group().application.workers <= 1 {
         cursors[0] = flow.traffic.work.position(index).or(cursors[0]);
     }
     cursors
-}
-
-/// Returns the number of records in the partition that the shown group has passed without processing them.
-fn skipped(sheet: &Sheet, flow: &Flow, index: u16) -> u64 {
-    if sheet.focus.group().application.workers <= 1 {
-        return flow.traffic.work.skipped(index);
-    }
-
-    // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
-    let reads = sheet.focus.consumer_group_reads();
-    let of_group = reads.iter().find(|reads| reads.group == sheet.focus.group().name());
-    let never_read = of_group.and_then(|reads| reads.partitions.get(usize::from(index)));
-    never_read.map_or(0, |never_read| never_read.records)
 }
 
 /// Returns the number of records that are stuck in the producers, and the symptom that holds them up.

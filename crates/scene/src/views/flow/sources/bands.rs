@@ -1,7 +1,6 @@
 //! Which key sends how many records to which row.
 
 use super::{first_partitions, partition_by, partition_of, partitioners};
-use crate::computation::known_partitions;
 use crate::drawing::Sheet;
 use crate::real_clients::producer_names;
 use crate::views::flow::Flow;
@@ -173,7 +172,7 @@ fn two_producers(sheet: &Sheet, flow: &Flow, key: &Source, row_of: &dyn Fn(u16) 
     // Each producer is drawn with half of the rate.
     let per_s = key.bands.iter().map(|band| band.per_s).sum::<f64>() / 2.0;
     let source = |(name, class)| {
-        let partition = partition_by(&class, &key.name, known_partitions(&flow.view))?;
+        let partition = partition_by(&class, &key.name, flow.view.routing.partitions)?;
         let band = Band {
             key: RouteKey::Own,
             row: row_of(partition),
@@ -213,7 +212,9 @@ fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, current: u16) -> Option<u16
 /// Returns the subjects (unsalted keys) that get a row, and the number left out. They keep the order of the workload, so
 /// that the hash visibly scatters them.
 fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (Vec<KeyId>, usize) {
-    let workload = sheet.focus.keys();
+    // A topic that was created during the run has keys only in case it gets a rate.
+    let is_silent = sheet.focus.rate() == 0 && sheet.run.setup().find_topic(&sheet.focus.topic().name).is_none();
+    let workload = if is_silent { &[] } else { sheet.focus.keys() };
     let highlighted = &sheet.highlighted_keys;
     // Rates are tracked separately only for a limited number of subjects.
     let is_tracked = |subject: &KeyId| flow.traffic.routes.index_of(*subject).is_some();

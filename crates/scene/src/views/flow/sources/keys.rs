@@ -3,7 +3,6 @@
 use super::bands::{MAX_KEYS, Source, producer_labels};
 use super::ribbons::{Ribbon, Ribbons};
 use super::{is_keyless, partition_by, partitioners};
-use crate::computation::known_partitions;
 use crate::drawing::{CaptionStyle, Click, Sheet, turn_into};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
@@ -302,7 +301,7 @@ pub(super) fn draw_typed(
         return;
     };
     let partitioner_classes = partitioners(sheet, flow);
-    let partition_count = known_partitions(&flow.view);
+    let partition_count = flow.view.routing.partitions;
     let is_chosen = |row: &&Row| {
         partitioner_classes
             .iter()

@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]
             .map(|symptom| severity_ink(symptom.severity));
         sheet.layer("producers", card.shapes(symptom));
         sheet.target(Target::Producers, card.rect);
-        let per_s: u32 = flow.view.partitions.iter().map(|partition| partition.in_per_s).sum();
+        let per_s: u32 = flow.view.partitions.iter().map(|partition| partition.sent_per_s).sum();
         let description = format!("{}: {}", sources[0].name, rate_text(per_s.into()));
         sheet.hotspot(
             "producers".to_owned(),

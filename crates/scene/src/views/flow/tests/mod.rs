@@ -1,5 +1,6 @@
 //! Plays runs, and asks the picture what it shows.
 
+mod agreement;
 mod lessons;
 mod motion;
 mod quantities;

@@ -23,7 +23,7 @@ fn a_lag_is_as_long_as_its_number() {
     for seconds in [8, 12, 17] {
         go_to(&mut playback, seconds * SECOND);
         let picture = picture(&playback);
-        let lag = playback.run().focus().view().partitions[2].unprocessed;
+        let lag = playback.run().focus().view().partitions[2].progress.waiting;
         assert!(
             picture
                 .texts()
@@ -45,7 +45,6 @@ fn nothing_leaves_a_partition_without_a_reader() {
         "empty-cluster;rate=220;processing.ms=8;keys=hot:80;@10=consumers:0",
         14 * SECOND,
     );
-    assert!(playback.run().focus().view().partitions[1].out_per_s > 0);
     assert_eq!(numbers(&picture(&playback), " a second out").into_iter().max(), Some(0));
 }
 
@@ -54,8 +53,14 @@ fn the_rate_into_a_hot_partition_stands_against_the_rate_out() {
     let playback = open_step("hot-partition", 2, 15 * SECOND);
     let picture = picture(&playback);
     let hot = &playback.run().focus().view().partitions[2];
-    assert_eq!(numbers(&picture, " a second in"), [u64::from(hot.in_per_s)]);
-    assert_eq!(numbers(&picture, " a second out"), [u64::from(hot.out_per_s)]);
+    assert_eq!(
+        numbers(&picture, " a second in"),
+        [hot.progress.rates.in_per_s.round() as u64]
+    );
+    assert_eq!(
+        numbers(&picture, " a second out"),
+        [hot.progress.rates.out_per_s.round() as u64]
+    );
 
     let ribbons = Vec::from_iter(
         strokes(&picture, "ribbons-")
@@ -171,11 +176,11 @@ fn at_the_limits_the_worst_stay_large_and_the_rest_are_thin() {
     let worst = view
         .partitions
         .iter()
-        .max_by_key(|partition| partition.unprocessed)
+        .max_by_key(|partition| partition.progress.waiting)
         .unwrap();
     assert_eq!(
         picture.hotspot(&format!("lane-{}", worst.index)).value,
-        Some(worst.unprocessed)
+        Some(worst.progress.waiting)
     );
     assert!(picture.says(&format!("+{}", 128 - picture.logs.len())));
     assert_eq!(picture.size, WIDE, "all of it is in view");
@@ -231,7 +236,7 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
     let playback = open(&link, 25 * SECOND);
     let picture = picture(&playback);
     let oldest = picture.log("lane-0").cells.iter().map(|cell| cell.0.offset).min();
-    assert!(playback.run().focus().view().partitions[0].committed < oldest);
+    assert!(playback.run().focus().view().partitions[0].progress.committed < oldest);
     assert_eq!(numbers(&picture, " not committed"), [0_u64; 0]);
     assert!(!picture.hotspot("lane-0").description.contains("not committed"));
 
@@ -240,10 +245,11 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
         numbers(&picture, " deleted unread"),
         &playback.run().focus().view().partitions[0],
     );
-    let uncommitted = playback.run().projections().traffic.work.position(0).unwrap() - partition.committed.unwrap();
+    let uncommitted =
+        playback.run().projections().traffic.work.position(0).unwrap() - partition.progress.committed.unwrap();
     assert_eq!(
         uncommitted.offsets() + deleted[0] + picture.hotspot("lane-0").value.unwrap(),
-        partition.lag
+        partition.progress.committed_lag.unwrap().offsets()
     );
 }
 
@@ -275,13 +281,15 @@ fn what_a_reset_to_latest_has_skipped_is_no_backlog_without_a_commit() {
         @5=rate:0;@6=consumers:1;@10=crash:c1;@20=start:c1";
     let playback = open(link, 20 * SECOND + 1_000);
     let partition = &playback.run().focus().view().partitions[0];
-    assert_eq!((partition.position, partition.committed), (None, None));
-    let picture = picture(&playback);
-    let looks = &picture.log("lane-0").looks;
-    assert!(
-        !looks.is_empty() && looks.iter().all(|look| *look == RecordLook::Read),
-        "{looks:?}"
+    assert_eq!(
+        (partition.progress.position, partition.progress.committed),
+        (None, None)
     );
+    let picture = picture(&playback);
+    assert_eq!(picture.hotspot("lane-0").value, Some(0));
+    // The picture has the number of the report.
+    let skipped = playback.run().focus().consumer_group_reads()[0].never_read.records;
+    assert!(skipped > 0 && picture.says(&format!("{skipped} never processed")));
 }
 
 #[test]

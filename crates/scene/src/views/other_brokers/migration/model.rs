@@ -4,7 +4,6 @@ use crate::drawing::{Sheet, StoredRecord};
 use crate::views::other_brokers::broker::ComparedBroker;
 use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};
 use partitura_engine::apps::systems::OtherConsumer;
-use partitura_engine::base::Offset;
 use partitura_engine::wire::WorkItem;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort;
@@ -101,11 +100,7 @@ fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
         let Some(log) = id.and_then(|id| sheet.focus.log_of(id)) else {
             continue;
         };
-        let position = partition
-            .position
-            .or(partition.committed)
-            .unwrap_or(Offset::ZERO)
-            .max(log.start());
+        let position = partition.progress.next.unwrap_or(log.start());
         let records = position
             .until(log.end())
             .take(MAX_WAITING)

@@ -151,7 +151,7 @@ impl<'w> RegionLog<'w> {
         let partition = topic.topic_id()?.partition_at(index);
         let committed = topic.committed_offset(topic.group().name(), partition).flatten();
         let view = has_running_consumer(topic).then(|| topic.view());
-        let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
+        let position = view.and_then(|view| view.partitions.get(usize::from(index))?.progress.position);
         let offsets = log.start()..log.end();
         let group_offset = position.or(committed);
         // Find the ranges that the group has processed. Its offset is only a hint for where to probe, so any will do if

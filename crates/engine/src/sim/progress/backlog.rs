@@ -1,0 +1,178 @@
+//! Finds where a group stands in a log, and counts the records that wait for it.
+
+use crate::apps::application::ConsumerRole;
+use crate::apps::consumer_app::ConsumerApp;
+use crate::base::{Micros, NodeId, Offset, PartitionId};
+use crate::log::Log;
+use crate::server::coordinator::Group;
+use crate::sim::{AuthoritativeReplica, Focus, ReadableLog, RealMember};
+use std::ops::Range;
+
+/// The consumers of a group that have one role, with what is looked up once for all their partitions.
+pub(super) struct GroupReader<'w> {
+    focus: Focus<'w>,
+    role: ConsumerRole,
+    name: String,
+    at_coordinator: Option<&'w Group>,
+    real_members: Vec<RealMember<'w>>,
+    skips_aborted: bool,
+}
+
+/// The records that wait for a group in a partition at one moment.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Backlog {
+    version: LogVersion,
+    /// The number of the consumer that has a position.
+    pub(super) consumer: Option<u8>,
+    pub(super) next: Offset,
+    /// The offset from which on records may still be aborted, and so stop waiting.
+    stable_end: Offset,
+    /// The records from `next` to `stable_end`.
+    stable: u64,
+    /// The records from `stable_end` to the high watermark.
+    unstable: u64,
+    /// The records after `next` that workers have finished already.
+    finished_ahead: u64,
+}
+
+/// Within one version a log only grows.
+type LogVersion = (AuthoritativeReplica, u32);
+
+impl Backlog {
+    pub(super) fn waiting(&self) -> u64 {
+        (self.stable + self.unstable).saturating_sub(self.finished_ahead)
+    }
+}
+
+impl<'w> GroupReader<'w> {
+    pub(super) fn new(focus: Focus<'w>, role: ConsumerRole) -> Self {
+        let name = focus.group().name_for(role);
+        let mut real_members = focus.world().real_members();
+        real_members.retain(|member| **member.at_coordinator.id() == name);
+        Self {
+            focus,
+            role,
+            at_coordinator: focus.world().group_named(&name).map(|(_, group)| group),
+            name,
+            real_members,
+            skips_aborted: focus.group().skips_aborted(role),
+        }
+    }
+
+    pub(super) fn partitions(&self) -> impl Iterator<Item = PartitionId> + use<> {
+        self.focus.partitions_for(self.role)
+    }
+
+    pub(super) fn committed(&self, id: PartitionId) -> Option<Offset> {
+        self.focus.committed_by(&self.name, self.at_coordinator, id)
+    }
+
+    /// Returns where the group would go on after a restart. A missing commit is not offset 0: the group then stands
+    /// where `auto.offset.reset` has put it, or else at the log start.
+    pub(super) fn resumes_at(&self, id: PartitionId, log: &Log) -> Offset {
+        let handled = &self.focus.downstreams[self.focus.group].handled;
+        match self.committed(id) {
+            Some(committed) => committed,
+            None if self.is_ended_console() => log.end(),
+            None => handled.reset_to(id).max(log.start()),
+        }
+    }
+
+    /// Whether the group has only had console consumers, which have all ended. Without a commit, nothing waits for it.
+    fn is_ended_console(&self) -> bool {
+        let mut apps = self.focus.consumer_apps_of(&self.name).peekable();
+        let has_ended = |(number, app): (u8, &ConsumerApp)| {
+            app.config().printing.is_some() && !self.focus.is_alive(NodeId::Consumer(number))
+        };
+        apps.peek().is_some() && apps.all(has_ended)
+    }
+
+    /// Returns the consumer that reads the partition, and the offset that it will process next. For a real client, that
+    /// is as far as it has fetched.
+    pub(super) fn position(&self, id: PartitionId) -> Option<(u8, Offset)> {
+        if let Some(member) = self.real_owner(id) {
+            return Some((member.number, self.focus.position_of(member, id)?));
+        }
+        let (number, owned) = self.focus.owner_with_position(&self.name, id)?;
+        Some((number, owned.processed))
+    }
+
+    /// Returns the number of the member that believes it owns the partition. If two do, the higher generation wins: the
+    /// other has not yet noticed that it lost the partition.
+    pub(super) fn owner(&self, id: PartitionId) -> Option<u8> {
+        let consumers = self.focus.consumers_of(&self.name);
+        let owners = consumers.filter(|(_, consumer)| consumer.is_member_or_assigned() && consumer.slot(id).is_some());
+        let latest = owners.max_by_key(|(_, consumer)| consumer.generation());
+        latest
+            .map(|(number, _)| number)
+            .or_else(|| Some(self.real_owner(id)?.number))
+    }
+
+    fn real_owner(&self, id: PartitionId) -> Option<&RealMember<'w>> {
+        self.real_members.iter().find(|member| member.partitions.contains(&id))
+    }
+
+    pub(super) fn unowned_us(&self, id: PartitionId) -> Micros {
+        let focus = self.focus;
+        match focus.group_key(&self.name).and_then(|key| focus.trace.groups().of(key)) {
+            // The time without an owner is tracked for simulated consumers only.
+            Some(history) if self.real_members.is_empty() => history.unowned_us(id, focus.now),
+            _ => 0,
+        }
+    }
+
+    /// Returns the offset ranges from `position` on that workers have started, each with whether it is finished.
+    pub(super) fn begun(&self, id: PartitionId, position: Option<Offset>) -> Vec<(Range<Offset>, bool)> {
+        let apps = self.focus.consumer_apps_of(&self.name);
+        let mut per_consumer = apps.map(|(_, app)| app.begun_by_workers(id));
+        // A list that starts elsewhere is left over from an earlier owner.
+        let begun = per_consumer.find(|begun| begun.first().is_some_and(|(first, _)| Some(first.start) == position));
+        begun.unwrap_or_default()
+    }
+
+    /// Counts the waiting records. With an `earlier` backlog of the same log, it reads only what has changed since.
+    pub(super) fn backlog(&self, id: PartitionId, readable: ReadableLog, earlier: Option<&Backlog>) -> Backlog {
+        let ReadableLog { log, end, .. } = readable;
+        let count = |offsets| log.records_in(offsets, self.skips_aborted);
+        let (consumer, position) = self.position(id).unzip();
+        let next = position.unwrap_or_else(|| self.resumes_at(id, log)).max(log.start());
+        let stable_end = if self.skips_aborted { log.last_stable(end) } else { end };
+        let version = (readable.replica, log.rewrites());
+
+        let has_moved_on = |earlier: &&Backlog| {
+            let is_in_order = [log.start(), earlier.next, next, earlier.stable_end, stable_end].is_sorted();
+            earlier.version == version && is_in_order
+        };
+        let stable = match earlier.filter(has_moved_on) {
+            Some(earlier) => {
+                (earlier.stable + count(earlier.stable_end..stable_end)).saturating_sub(count(earlier.next..next))
+            }
+            None => count(next..stable_end),
+        };
+        let finished = self
+            .begun(id, position)
+            .into_iter()
+            .filter(|(_, is_finished)| *is_finished);
+        Backlog {
+            version,
+            consumer,
+            next,
+            stable_end,
+            stable,
+            unstable: count(stable_end.max(next)..end),
+            finished_ahead: finished.map(|(offsets, _)| count(offsets)).sum(),
+        }
+    }
+
+    /// Returns the records that have arrived between two backlogs, and those that were finished. An abort takes its
+    /// records back, so the first can be negative. A new owner that repeats records counts in neither.
+    pub(super) fn change(&self, readable: ReadableLog, earlier: &Backlog, now: &Backlog) -> (i64, u64) {
+        let count = |offsets| readable.log.records_in(offsets, self.skips_aborted);
+        let arrived = count(earlier.stable_end..readable.end).cast_signed() - earlier.unstable.cast_signed();
+        if now.consumer.is_none() || now.consumer != earlier.consumer {
+            return (arrived, 0);
+        }
+        let finished = count(earlier.next..now.next) + now.finished_ahead;
+        (arrived, finished.saturating_sub(earlier.finished_ahead))
+    }
+}
