@@ -35,7 +35,7 @@ fn assert_opens(name: &str, notices: &[&str], counts: [u64; 2]) {
 #[test]
 fn a_lesson_opens_without_the_detail_zookeeper() {
     let notice = "103:9: the detail \"zookeeper\" is left out: ZooKeeper is no longer drawn";
-    assert_opens("controllers.toml", &[notice], [2_604, 2_591]);
+    assert_opens("controllers.toml", &[notice], [2_604, 2_590]);
 }
 
 #[test]

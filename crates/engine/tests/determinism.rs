@@ -109,17 +109,17 @@ fn is_digest_of(world: &World, seed: u64, expected: &str) {
 
 #[test]
 fn seed_1_has_the_digest_on_file() {
-    assert_digest(1, "ce72230256d48a1e");
+    assert_digest(1, "81a2493dea0fd11c");
 }
 
 #[test]
 fn seed_5_has_its_own_digest_on_file() {
-    assert_digest(5, "635c8e1e25a3fad3");
+    assert_digest(5, "2f27b4fd87848450");
 }
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&many_groups(2).play(END), 2, "2257fc363286b02a");
+    is_digest_of(&many_groups(2).play(END), 2, "cfc43f875b218051");
 }
 
 #[test]

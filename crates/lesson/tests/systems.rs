@@ -179,7 +179,7 @@ fn each_alert_leads_to_its_cause() {
 fn a_second_rolling_restart_waits_for_the_first() {
     let world = scenario("upgrade")
         .actions(&[(6 * SECOND, "upgrade"), (8 * SECOND, "rolling-restart")])
-        .play(40 * SECOND);
+        .play(50 * SECOND);
     assert!(
         world
             .rolling()

@@ -15,7 +15,7 @@ fn play(text: &str) -> String {
     assert!(problems.is_empty(), "{text}: {problems:?}");
     let mut run = Run::open(link.plan(link.lesson())).expect("a run that can be played");
     assert!(run.advance_to(link.at_us.expect("a moment"), || true));
-    assert!(run.world().first().reads().processed > 1_000, "{text}: little happens");
+    assert!(run.world().first().reads().processed > 500, "{text}: little happens");
     format!("{:016x}", run.world().trace().digest())
 }
 

@@ -68,15 +68,14 @@ pub(crate) struct AdminTask {
 impl AdminClient {
     /// A client with Kafka's defaults (`AdminClientConfig`).
     pub(crate) fn new(bootstrap: Arc<[BrokerId]>) -> Self {
-        // An admin client reconnects as a consumer does. Each backoff has its initial and its maximum time.
-        let kind = ClientKind::Consumer;
         let config = ClientConfig {
-            kind,
+            // An admin client reconnects as a consumer does.
+            kind: ClientKind::Consumer,
             login: None,
             max_in_flight: 1,
             request_timeout_us: 30_000_000,
-            retry: Backoff::new(kind, RETRY_BACKOFF_US, 1_000_000),
-            reconnect: Backoff::new(kind, 50_000, 1_000_000),
+            retry: Backoff::new(RETRY_BACKOFF_US, 1_000_000),
+            reconnect: Backoff::new(50_000, 1_000_000),
         };
         Self {
             requests: NetworkClient::new(config),

@@ -315,9 +315,9 @@ impl Setup {
         let consumer = &mut self.groups[group].consumer;
         consumer.request_timeout_us = producer.request_timeout_us;
         consumer.retry_backoff_us = producer.retry_backoff_us;
-        consumer.retry_backoff_max_us = producer.retry_backoff_max_us;
+        consumer.retry_backoff_max_us = producer.longest_retry_backoff_us();
         consumer.reconnect_backoff_us = producer.reconnect_backoff_us;
-        consumer.reconnect_backoff_max_us = producer.reconnect_backoff_max_us;
+        consumer.reconnect_backoff_max_us = producer.longest_reconnect_backoff_us();
         consumer.metadata_max_age_us = producer.metadata_max_age_us;
     }
 

@@ -226,14 +226,13 @@ impl ConsumerConfig {
 
     /// Settings for the network client.
     pub(crate) fn client(&self) -> ClientConfig {
-        let kind = ClientKind::Consumer;
         ClientConfig {
-            kind,
+            kind: ClientKind::Consumer,
             login: self.login.clone(),
             max_in_flight: 100, // `ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION`
             request_timeout_us: self.request_timeout_us,
-            retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),
-            reconnect: Backoff::new(kind, self.reconnect_backoff_us, self.reconnect_backoff_max_us),
+            retry: Backoff::new(self.retry_backoff_us, self.retry_backoff_max_us),
+            reconnect: Backoff::new(self.reconnect_backoff_us, self.reconnect_backoff_max_us),
         }
     }
 

@@ -8,6 +8,9 @@ use crate::log::{BatchFormat, Codec, Content};
 use crate::wire::Acks;
 use std::sync::Arc;
 
+const RECONNECT_BACKOFF_US: Micros = 50_000;
+const RECONNECT_BACKOFF_MAX_US: Micros = 1_000_000;
+
 config! {
     /// A producer's settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,7 +92,7 @@ config! {
         // A random fifth more or less (KIP-580).
         #[setting(690, retry.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub retry_backoff_us: Micros = 100_000,
-        /// Longest time that producers and consumers wait before they try again.
+        /// Longest time that producers and consumers wait before they try again, even the first time.
         #[setting(700, retry.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
         pub retry_backoff_max_us: Micros = 1_000_000,
         /// How long producers and consumers wait for an answer, and a leader for its followers.
@@ -108,10 +111,11 @@ config! {
         /// the broker, but the client is back later.
         // A random fifth more or less.
         #[setting(360, reconnect.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
-        pub reconnect_backoff_us: Micros = 50_000,
-        /// Longest time that a client waits before it reconnects.
+        pub reconnect_backoff_us: Micros = RECONNECT_BACKOFF_US,
+        /// Longest time that a client waits before it reconnects. If you change only reconnect.backoff.ms, that wait is
+        /// not doubled.
         #[setting(370, reconnect.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::copy_common_client_settings))]
-        pub reconnect_backoff_max_us: Micros = 1_000_000,
+        pub reconnect_backoff_max_us: Micros = RECONNECT_BACKOFF_MAX_US,
         /// How often producers and consumers refresh their metadata when nothing goes wrong. A group can take this long
         /// to notice new partitions.
         #[setting(730, metadata.max.age.ms, Producers, millis(1, HOUR_MS), then(Setup::copy_common_client_settings))]
@@ -258,16 +262,37 @@ impl ProducerConfig {
         }
     }
 
+    /// Returns the `retry.backoff.max.ms` that is in effect.
+    pub(crate) fn longest_retry_backoff_us(&self) -> Micros {
+        use ClientLibrary::{Aiokafka, KafkaPython, Platformatic, Sarama};
+        match self.library {
+            // These have only a constant backoff, so nothing caps it.
+            KafkaPython | Aiokafka | Platformatic | Sarama => self.retry_backoff_max_us.max(self.retry_backoff_us),
+            _ => self.retry_backoff_max_us,
+        }
+    }
+
+    /// Returns the `reconnect.backoff.max.ms` that is in effect. If only `reconnect.backoff.ms` is set, that backoff is
+    /// constant (`CommonClientConfigs.postProcessReconnectBackoffConfigs`).
+    pub(crate) fn longest_reconnect_backoff_us(&self) -> Micros {
+        let is_only_initial_set = self.reconnect_backoff_us != RECONNECT_BACKOFF_US
+            && self.reconnect_backoff_max_us == RECONNECT_BACKOFF_MAX_US;
+        if is_only_initial_set {
+            self.reconnect_backoff_us
+        } else {
+            self.reconnect_backoff_max_us
+        }
+    }
+
     /// Returns the settings of the network client that the producer uses.
     pub(super) fn client(&self) -> ClientConfig {
-        let kind = ClientKind::Producer;
         ClientConfig {
-            kind,
+            kind: ClientKind::Producer,
             login: self.login.clone(),
             max_in_flight: self.max_in_flight.max(1) as usize,
             request_timeout_us: self.request_timeout_us,
-            retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),
-            reconnect: Backoff::new(kind, self.reconnect_backoff_us, self.reconnect_backoff_max_us),
+            retry: Backoff::new(self.retry_backoff_us, self.longest_retry_backoff_us()),
+            reconnect: Backoff::new(self.reconnect_backoff_us, self.longest_reconnect_backoff_us()),
         }
     }
 

@@ -23,17 +23,16 @@ pub(super) struct Peers {
 impl Peers {
     /// Creates the network client with which a broker sends requests to other brokers.
     pub(super) fn new(config: &BrokerConfig) -> Self {
-        // A broker reconnects as a consumer does: by sending its next request.
-        let kind = ClientKind::Consumer;
         let constant_backoff_us = 50_000;
         let client = ClientConfig {
-            kind,
+            // A broker reconnects as a consumer does: by sending its next request.
+            kind: ClientKind::Consumer,
             login: None,
             max_in_flight: usize::MAX,
             // Used instead of the broker's `request.timeout.ms`, which has the same default.
             request_timeout_us: config.replica_socket_timeout_us,
-            retry: Backoff::new(kind, constant_backoff_us, constant_backoff_us),
-            reconnect: Backoff::new(kind, constant_backoff_us, constant_backoff_us),
+            retry: Backoff::new(constant_backoff_us, constant_backoff_us),
+            reconnect: Backoff::new(constant_backoff_us, constant_backoff_us),
         };
         Self {
             client: NetworkClient::new(client),

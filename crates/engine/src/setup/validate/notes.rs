@@ -48,6 +48,7 @@ fn warnings(setup: &Setup) -> Vec<String> {
     notes.extend(offsets_without_brokers(setup));
     notes.extend(no_transaction_begins(setup));
     notes.extend(rare_heartbeats(setup));
+    notes.extend(capped_backoff(setup));
     notes.extend(nothing_is_flushed(setup));
     notes.extend(registry_without_service(setup));
     notes.extend(super::share_groups::notes(setup));
@@ -203,6 +204,14 @@ fn jitter_without_backoff(setup: &Setup) -> Option<String> {
     applications
         .any(|one| one.policy == FailurePolicy::SpringDefault && one.jitter_percent > 0)
         .then(|| "retry.jitter.percent has no effect with failure.policy=spring-default: it has no backoff".to_owned())
+}
+
+/// Warns if `retry.backoff.ms` is above its maximum. Kafka's clients only log that, and use the maximum.
+fn capped_backoff(setup: &Setup) -> Option<String> {
+    let mut producers = setup.topics.iter().map(|topic| &topic.producer);
+    producers
+        .any(|producer| producer.retry_backoff_us > producer.longest_retry_backoff_us())
+        .then(|| "retry.backoff.ms is above retry.backoff.max.ms, so each wait takes only that maximum".to_owned())
 }
 
 /// Warns if `disk.flush.ms` is set but nothing is ever flushed. This is not an error, because an action can set

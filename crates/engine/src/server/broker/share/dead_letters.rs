@@ -5,7 +5,7 @@
 
 use super::fetch::record_transitions;
 use crate::base::{BrokerId, ErrorCode, GroupId, LeaderEpoch, Micros, Offset, PartitionId, ShortMap};
-use crate::client::common::{Backoff, ClientKind};
+use crate::client::common::Backoff;
 use crate::log::{BatchBuilder, Codec, DeadLetterHeaders, DeadLetterReason, LogEntry, PayloadRecord, Record};
 use crate::node::Ctx;
 use crate::server::broker::Broker;
@@ -49,7 +49,7 @@ impl LetterState {
         if *failures >= MAX_ATTEMPTS {
             return Self::Failed;
         }
-        let backoff = Backoff::new(ClientKind::Consumer, BACKOFF_US, MAX_BACKOFF_US);
+        let backoff = Backoff::new(BACKOFF_US, MAX_BACKOFF_US);
         let until_us = ctx.now() + backoff.after(*failures, ctx.random());
         Self::Waiting { until_us }
     }
