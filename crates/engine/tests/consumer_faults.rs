@@ -77,8 +77,8 @@ fn the_remaining_consumers_take_over_after_a_dead_consumers_session_timeout() {
 #[test]
 fn processed_but_uncommitted_records_are_processed_again() {
     let mut setup = two_consumers(1);
-    setup.groups[0].application.processing_us = 15_000;
-    let world = setup.at(4_020_500, "crash:c1").play(9 * SECOND);
+    setup.groups[0].application.processing_us = 25_000;
+    let world = setup.at(4_000_500, "crash:c1").play(9 * SECOND);
     let times = times_processed(&world);
     let again = times.values().filter(|times| **times > 1).count();
     assert!((1..=50).contains(&again), "what c1 had in hand: {again}");

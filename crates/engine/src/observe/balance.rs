@@ -6,6 +6,7 @@
 use crate::apps::application::{ConsumerRole, Sink};
 use crate::base::{Offset, PartitionId, RecordId, RecordSet};
 use crate::log::Log;
+use crate::setup::GroupSetup;
 use crate::sim::Focus;
 use crate::trace::LedgerColumn;
 use serde::Serialize;
@@ -303,7 +304,7 @@ impl<'w> Focus<'w> {
             RecordSet::default()
         };
         // A group's isolation level can change during the run, so all of its past settings count.
-        let has_read_all = !self.group_so_far().all(|group| group.reads_committed());
+        let has_read_all = !self.group_so_far().all(GroupSetup::reads_committed);
         self.count_aborted(|partition, offset, (subject, sequence), is_hidden| {
             (has_read_all || !is_hidden)
                 && self.has_handled(partition, offset)

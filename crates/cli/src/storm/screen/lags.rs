@@ -156,7 +156,7 @@ fn readable<'w>(focus: Focus<'w>, id: PartitionId, state: &PartitionState) -> Op
     if let Some(leader) = state.leader.filter(|leader| world.is_alive((*leader).into())) {
         let replica = world.replica_at(leader, id)?;
         let leads = replica.is_leader() && replica.leader_epoch == state.leader_epoch;
-        return leads.then(|| (&replica.log, replica.high_watermark, true));
+        return leads.then_some((&replica.log, replica.high_watermark, true));
     }
     let replicas = Vec::from_iter(state.replicas.iter().filter_map(|broker| world.replica_at(*broker, id)));
     let extent = |replica: &Replica| {
@@ -172,5 +172,5 @@ fn readable<'w>(focus: Focus<'w>, id: PartitionId, state: &PartitionState) -> Op
     replicas
         .iter()
         .all(|replica| extent(replica) == extent(first))
-        .then(|| (&first.log, end, false))
+        .then_some((&first.log, end, false))
 }

@@ -80,9 +80,12 @@ impl ProgressSamples {
             self.of_groups.remove(&key);
             return None;
         };
-        let sampled = self.of_groups.or_insert_with(key, || Sampled {
-            backlog: reader.backlog(id, readable, None),
-            history: LagHistory::default(),
+        let sampled = self.of_groups.or_insert_with(key, || {
+            let mut backlog = reader.backlog(id, readable, None);
+            // A consumer that is there from the first sample on is a new one, too.
+            backlog.consumer = None;
+            let history = LagHistory::default();
+            Sampled { backlog, history }
         });
         let backlog = reader.backlog(id, readable, Some(&sampled.backlog));
         let earlier = std::mem::replace(&mut sampled.backlog, backlog);
@@ -132,7 +135,7 @@ impl World {
         for group in self.setup.group_indexes() {
             samples.sample_group(self, group);
         }
-        for topic in self.trace.statistics.shared.iter() {
+        for topic in &self.trace.statistics.shared {
             samples.sample_share_groups(self.on_topic(*topic));
         }
         samples.due_us += SAMPLE_US;

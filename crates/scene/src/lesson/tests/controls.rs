@@ -32,7 +32,7 @@ fn contradicting(text: &str) -> &'static [SymptomKind] {
 }
 
 /// Uses a control, and returns the first moment at which its outcome contradicts the trend.
-fn first_contradiction(id: &str, step: usize, control: &Control, input: ControlInput) -> Option<String> {
+fn first_contradiction(id: &str, step: usize, control: &Control, input: &ControlInput) -> Option<String> {
     let mut playback = open_step(id, step + 1, scenario(id).steps[step].at_us);
     for intent in [
         Intent::Answer(GivenAnswer::Pass),
@@ -95,7 +95,7 @@ mod sweep {
                 tried += inputs.len();
                 wrong.extend(
                     inputs
-                        .into_iter()
+                        .iter()
                         .filter_map(|input| first_contradiction(id, index, control, input)),
                 );
             }

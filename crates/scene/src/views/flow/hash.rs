@@ -10,7 +10,7 @@ use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape, Tile};
 use partitura_engine::base::KeyId;
 use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_format::{grouped, shortened};
+use partitura_format::{grouped, shortened, time_up};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::projections::traffic::NamedRecord;
 
@@ -192,10 +192,9 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
     let named_hash = format!("{}: {hash}", rule.algorithm.name());
     let modulo = format!("mod {partitions}");
     // The producers hash modulo the partition count that they know, which can be out of date.
-    let stale = if usize::from(partitions) < flow.view.partitions.len() {
-        ", stale metadata"
-    } else {
-        ""
+    let stale = match flow.view.routing.stale_for_us {
+        Some(stale_for_us) => format!(", stale metadata for {}", time_up(stale_for_us)),
+        None => String::new(),
     };
     Some(HashChain {
         colour,

@@ -9,10 +9,7 @@ use partitura_run::symptom::{SymptomKind, Symptoms};
 
 fn headline(playback: &Playback) -> String {
     let symptoms = Symptoms::from_run(playback.run());
-    symptoms
-        .worst()
-        .map(|worst| worst.sentence.to_string())
-        .unwrap_or_default()
+    symptoms.worst().map(|worst| worst.sentence.clone()).unwrap_or_default()
 }
 
 /// Types a line into the console, and plays three seconds.
