@@ -59,6 +59,21 @@ fn a_trend_holds_at_a_constant_load() {
 }
 
 #[test]
+fn a_lag_does_not_grow_while_no_record_arrives() {
+    for link in [
+        // A restarted broker does not know yet that the transactions which the group has read are complete.
+        "one-id-twice;seed=5;at=34;@13=hold-script;@13=live-ledger/rate:220;@13=live-ledger/keys:hot:80;\
+         @13=readers/redeploy-consumers:processing.ms%3D8;@28=pause:b3;@29=crash:b1;@31=start:b1",
+        // The last leader crashes, and another replica has a high watermark that is higher by three.
+        "twelve-instead-of-six;seed=9;at=51;@20.2=hold-script;@20.2=seek:c1:1:594;@20.2=stop:b2;@35.2=stop:b1;@50.2=crash:b3",
+    ] {
+        let report = successful_json(&command(&["run", "--json", &format!("#v1;scenario={link}")]));
+        assert_eq!(report["observables"]["lag_grows"], 0, "{link}");
+        assert!(report["observables"]["lag_stays"].as_u64() > Some(0), "{link}");
+    }
+}
+
+#[test]
 fn a_loss_stays_counted_after_its_topic_is_deleted() {
     let lost = |more: &[&str]| {
         let report = successful_json(&command(

@@ -170,6 +170,9 @@ fn is_still_read(view: &ClusterView, index: u16) -> bool {
 
 /// Adds a symptom for each partition with a lasting lag, which says whether the lag grows, stays or drains.
 fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
+    if observed.focus.is_unused_group() {
+        return;
+    }
     for progress in observed
         .view
         .group

@@ -141,7 +141,7 @@ impl Comparison {
             "lag: deleted commits",
             committed.is_none() && focus.reads().processed > 0 && focus.own_apps().next().is_none(),
         );
-        let has_workers = focus.own_apps().any(|(_, app)| app.has_workers());
+        let has_workers = focus.consumer_apps_of(group.name()).any(|(_, app)| app.has_workers());
         Some(Recount {
             committed_lag: end.since(resumes_at).offsets(),
             waiting: if has_workers { 0..=waiting } else { waiting..=waiting },

@@ -27,6 +27,10 @@ pub(super) struct Backlog {
     pub(super) next: Offset,
     /// The offset from which on records may still be aborted, and so stop waiting.
     stable_end: Offset,
+    /// The high watermark.
+    end: Offset,
+    /// The highest end so far. A new leader's high watermark can be lower for a while, and its records arrive only once.
+    highest_end: Offset,
     /// The records from `next` to `stable_end`.
     stable: u64,
     /// The records from `stable_end` to the high watermark.
@@ -158,6 +162,8 @@ impl<'w> GroupReader<'w> {
             consumer,
             next,
             stable_end,
+            end,
+            highest_end: earlier.map_or(end, |earlier| earlier.highest_end.clamp(end, log.end())),
             stable,
             unstable: count(stable_end.max(next)..end),
             finished_ahead: finished.map(|(offsets, _)| count(offsets)).sum(),
@@ -168,7 +174,12 @@ impl<'w> GroupReader<'w> {
     /// records back, so the first can be negative. A new owner that repeats records counts in neither.
     pub(super) fn change(&self, readable: ReadableLog, earlier: &Backlog, now: &Backlog) -> (i64, u64) {
         let count = |offsets| readable.log.records_in(offsets, self.skips_aborted);
-        let arrived = count(earlier.stable_end..readable.end).cast_signed() - earlier.unstable.cast_signed();
+        let is_below_highest = now.end < now.highest_end || earlier.end < earlier.highest_end;
+        let arrived = if is_below_highest {
+            count(earlier.highest_end..readable.end).cast_signed()
+        } else {
+            count(earlier.stable_end.max(earlier.next)..readable.end).cast_signed() - earlier.unstable.cast_signed()
+        };
         if now.consumer.is_none() || now.consumer != earlier.consumer {
             return (arrived, 0);
         }

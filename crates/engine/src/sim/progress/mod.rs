@@ -187,6 +187,10 @@ impl Focus<'_> {
         if position.is_some() && sampled.is_some_and(|sampled| !sampled.history.has_had_consumer) {
             progress.rates.trend = None;
         }
+        // A slow trend would take long to notice that no more records can arrive.
+        if !progress.has_leader && progress.rates.trend == Some(LagTrend::Grows) {
+            progress.rates.trend = Some(LagTrend::Stays);
+        }
         // Producers still send while a partition has no leader, though nothing arrives in its log.
         let is_sent_to = Some(id.topic) == self.topic_id() && self.sent_per_s(id.index) > 0;
         progress.drain = progress.drain_time(is_sent_to || progress.rates.in_per_s > 0.0);

@@ -108,7 +108,7 @@ impl<'w> Tolerance<'w> {
 
     /// The fewest records that count as a backlog: ten, or fewer if they take more than ten seconds.
     fn min_records(&self) -> u64 {
-        (10 * SECOND / self.record_us.max(1)).clamp(3, 10)
+        (10 * SECOND / self.record_us.max(1)).clamp(5, 10)
     }
 }
 
@@ -279,8 +279,8 @@ impl LagHistory {
         }
         let per_s = |records: i32| f64::from(records.max(0)) * SECOND as f64 / (samples as Micros * SAMPLE_US) as f64;
         let trend = self.trend.map(|trend| match trend {
-            LagTrend::Grows if self.has_moved(flow, 1.0) => trend,
-            LagTrend::Drains if self.has_moved(flow, -1.0) && flow.finished > 0 => trend,
+            LagTrend::Grows if self.has_grown(flow) => trend,
+            LagTrend::Drains if flow.growth() < 0.0 && self.has_moved_lately(-1.0, flow.finished) => trend,
             _ => LagTrend::Stays,
         });
         Rates {
@@ -291,18 +291,20 @@ impl LagHistory {
         }
     }
 
-    /// Whether this very backlog has moved in the direction `sign`, over the window and also lately. The trend alone is
-    /// that of its consumer, and is held for a while.
-    fn has_moved(&self, window: Flow, sign: f64) -> bool {
-        let moved = sign * window.growth();
-        // A slow trend gets as long as it needs for three records.
-        let lately = RECENT.max((3.0 * self.window as f64 / moved) as usize);
-        moved > 0.0
-            && self
-                .samples
-                .iter()
-                .take(lately)
-                .any(|sample| sign * sample.own.growth() > 0.0)
+    /// Whether this very backlog has grown. The trend alone is that of its consumer, and is held for a while.
+    fn has_grown(&self, window: Flow) -> bool {
+        // Neither a record or two nor a single jump makes a trend.
+        let samples = self.samples.iter().take(self.window);
+        let rises = samples.filter(|sample| sample.own.growth() > 0.0).count();
+        window.growth() >= 3.0 && rises >= 2 && self.has_moved_lately(1.0, window.arrived)
+    }
+
+    /// Whether the backlog has moved in the direction `sign` in the last seconds. If the window has few of the `records`
+    /// that move it that way, it gets the time for two of them.
+    fn has_moved_lately(&self, sign: f64, records: i32) -> bool {
+        let lately = RECENT.max(2 * self.window / records.max(1) as usize);
+        let mut samples = self.samples.iter().take(lately);
+        records > 0 && samples.any(|sample| sign * sample.own.growth() > 0.0)
     }
 
     fn own(&self, samples: usize) -> Flow {
