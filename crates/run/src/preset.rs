@@ -312,7 +312,13 @@ fn first_partition(focus: Focus<'_>) -> Option<&PartitionState> {
 
 fn stopped_brokers(focus: Focus) -> Vec<BrokerId> {
     let is_stopped = |broker: &BrokerId| {
-        !focus.is_alive((*broker).into()) && focus.process_state((*broker).into()) != ProcessState::Removed
+        // A broker's process goes on until its controller has stopped, too. Only then can it start again.
+        let state = focus.process_state((*broker).into());
+        let may_start = !matches!(
+            state,
+            ProcessState::Removed | ProcessState::ShuttingDown | ProcessState::Paused
+        );
+        !focus.is_alive((*broker).into()) && may_start
     };
     (1..=focus.setup().brokers).map(BrokerId).filter(is_stopped).collect()
 }

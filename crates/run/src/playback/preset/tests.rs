@@ -207,3 +207,13 @@ mod sweep {
         super::assert_presses_keep_the_past(21);
     }
 }
+
+#[test]
+fn a_restart_is_offered_only_once_the_brokers_controller_has_stopped_too() {
+    let mut run = crate::tests::open_link("empty-cluster;@10=stop:b2");
+    run.advance_to(12_053_000, || true);
+    assert!(!run.world().is_alive(partitura_engine::base::NodeId::Broker(2)));
+    assert!(!Preset::RestartBroker.is_offered(&run));
+    run.advance_to(13_000_000, || true);
+    assert!(Preset::RestartBroker.is_offered(&run));
+}
