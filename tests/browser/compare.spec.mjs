@@ -101,10 +101,10 @@ test("a suggested setting can be tried side by side", async ({ page }) => {
   );
   if ((await id(page, "panel-tab-3").count()) === 0) await id(page, "fold-panel").click();
   await id(page, "panel-tab-3").click();
-  await id(page, "trial").selectOption({ label: "consumers=6" });
+  await id(page, "trial").selectOption({ label: "5 consumers" });
   await id(page, "try-beside").click();
-  await expect(id(page, "title-left")).toHaveText(/^consumers = [1-5]$/);
-  await expect(id(page, "title-right")).toHaveText("consumers = 6");
+  await expect(id(page, "title-left")).toHaveText(/^consumers = [1-4]$/);
+  await expect(id(page, "title-right")).toHaveText("consumers = 5");
 });
 
 test("Compare asks what should differ", async ({ page }) => {

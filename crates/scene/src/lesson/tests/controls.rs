@@ -16,7 +16,7 @@ const CLAIMS: [(&[&str], &[SymptomKind]); 5] = [
         &["lag grows", "lag still grows", "backlog grows", "falls behind"],
         &[LagStays, LagDrains],
     ),
-    (&["stopped growing"], &[LagGrows, LagDrains]),
+    (&["stopped growing", "stays behind"], &[LagGrows, LagDrains]),
     (&["lag shrinks", "catches up", "lag is gone in"], &[LagGrows, LagStays]),
     (
         &["keep up", "keeps up", "lag is gone"],
