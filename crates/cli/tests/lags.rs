@@ -86,6 +86,16 @@ fn a_loss_stays_counted_after_its_topic_is_deleted() {
 }
 
 #[test]
+fn the_records_of_the_only_replica_are_lost_with_its_disk() {
+    let run = "min.insync.replicas=1;replication.factor=1;partitions=1;replica.assignment=3;rate=10;@10=rate:0;@12=lose-disk:b3";
+    for more in ["at=13", "at=13;@12.5=delete-topic:events"] {
+        let report = run_link(&format!("{run};{more}"));
+        assert!(report["lost"].as_u64() > Some(50), "{more}: {}", report["lost"]);
+        assert_eq!(report["lost"], report["observables"]["acknowledged"], "{more}");
+    }
+}
+
+#[test]
 fn the_producer_decides_whether_a_record_was_aborted() {
     let report = run("unclean-election-shows-aborted.toml", &[]);
     assert_eq!(report["observables"]["aborted_processed"], 1);

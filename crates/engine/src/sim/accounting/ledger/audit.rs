@@ -69,9 +69,13 @@ impl Audit {
             if index >= self.partitions.len() {
                 self.partitions.resize_with(index + 1, PartitionAudit::default);
             }
-            if let Some((authoritative_replica, log)) = focus.authoritative_replica(id, state)
-                && self.partitions[index].read(authoritative_replica, log)
-            {
+            let partition_audit = &mut self.partitions[index];
+            let starts_over = match focus.authoritative_replica(id, state) {
+                Some((authoritative_replica, log)) => partition_audit.read(authoritative_replica, log),
+                // The last replica has gone with its disk.
+                None => std::mem::take(partition_audit).authoritative_replica.is_some(),
+            };
+            if starts_over {
                 // The log was read again from its start, so the search for duplicates starts over too.
                 self.repeats = ApplicationDuplicates::default();
             }
@@ -117,7 +121,7 @@ impl Audit {
         focus.topic_partitions().all(|(id, state)| {
             let partition_audit = self.partitions.get(usize::from(id.index));
             match (partition_audit, focus.authoritative_replica(id, state)) {
-                (_, None) => true,
+                (partition_audit, None) => partition_audit.is_none_or(|read| read.authoritative_replica.is_none()),
                 (None, Some(_)) => false,
                 (Some(partition_audit), Some((authoritative_replica, log))) => {
                     partition_audit.has_read(authoritative_replica, log)
