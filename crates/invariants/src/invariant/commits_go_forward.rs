@@ -56,8 +56,12 @@ impl Rule {
         // The new position, or `None` if it is the committed offset.
         let (partition, offset) = match event.fact {
             // After a truncation, the application first finishes the records that it has polled. It has gone back once
-            // the processed offsets stop rising.
-            Fact::RecordProcessed { partition, offset, .. } if !self.processed_since.is_empty() => {
+            // the offsets that it processes, forwards or skips stop rising.
+            Fact::RecordProcessed { partition, offset, .. }
+            | Fact::RecordSentOn { partition, offset, .. }
+            | Fact::RecordSkipped { partition, offset, .. }
+                if !self.processed_since.is_empty() =>
+            {
                 let key = (group.clone(), partition);
                 // Only a truncated partition has an entry.
                 let last = self.processed_since.get_mut(&key).and_then(|last| last.replace(offset));
