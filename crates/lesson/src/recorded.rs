@@ -1,7 +1,7 @@
 //! The results of lessons on real Apache Kafka, as *Why?* shows them. A test of `partitura-differential` writes
 //! `scenarios/recorded.json` from its recordings.
 
-use crate::{IntendedSymptoms, Scenario, Text};
+use crate::{IntendedSymptoms, Revision, Scenario, Text};
 use serde::{Deserialize, Serialize};
 
 const FILE: &str = include_str!("../../../scenarios/recorded.json");
@@ -34,6 +34,7 @@ impl Scenario {
     pub fn fingerprint(&self) -> u32 {
         let run = Self {
             id: String::new(),
+            revision: Revision::FIRST,
             title: String::new(),
             summary: Text::default(),
             view: None,

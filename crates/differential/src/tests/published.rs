@@ -180,6 +180,7 @@ fn the_published_results_are_those_of_the_recordings() {
 fn a_lesson_keeps_its_results_until_its_run_changes() {
     let mut lesson = load("broker-dies").unwrap().0.scenario;
     lesson.title.push('!');
+    lesson.revision = Scenario::built_in("broker-dies").unwrap().revision;
     assert!(lesson.recorded().is_some());
 
     let mut other_script = lesson.clone();
