@@ -29,7 +29,7 @@ const BUDGET_MS: f64 = 6.0;
 /// Time that the run may take in each frame while it seeks, in milliseconds. The page still answers a click within 100
 /// ms.
 const SEEKING_BUDGET_MS: f64 = 90.0;
-/// How long frames continue after a change, so that a picture can move to its new layout.
+/// How long frames continue after a change at least, so that the page can settle into its new layout.
 const AWAKE_MS: f64 = 700.0;
 /// The pause between two slices of background work.
 const SPARE_PAUSE_MS: u32 = 8;
@@ -136,7 +136,8 @@ fn wake(state: &Rc<State>) {
     }
 }
 
-/// Requests the next animation frame. Each frame requests another, until the loop has been awake for `AWAKE_MS`.
+/// Requests the next animation frame. Each frame requests another, until the loop has been awake for `AWAKE_MS` and
+/// the pictures have come to rest. On a slow device, that time can pass before the last drawing has been painted.
 fn ask_for_frame(state: &Rc<State>) {
     let weak = Rc::downgrade(state);
     let next = request_animation_frame(move |wall_ms| {
@@ -145,7 +146,8 @@ fn ask_for_frame(state: &Rc<State>) {
         state.awake_until_ms.set(Some(until_ms));
         frame(&state, wall_ms);
         // The deadline is read again, because a wake-up during the frame has cleared it.
-        if state.awake_until_ms.get().is_none_or(|until_ms| wall_ms < until_ms) {
+        let is_awake = state.awake_until_ms.get().is_none_or(|until_ms| wall_ms < until_ms);
+        if is_awake || !state.targets.canvases.are_finished() {
             ask_for_frame(&state);
         } else {
             state.next_frame.take();

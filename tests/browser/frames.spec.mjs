@@ -1,6 +1,7 @@
 // Counts the work per frame instead of measuring time, so that the numbers are the same on each computer. `cargo xtask
 // bench` measures the time.
 
+import { paintedTexts } from "./canvas.mjs";
 import { countDrawing } from "./drawing.mjs";
 import { openFlow, POISON, things } from "./flow.mjs";
 import { oneRun } from "./scenes.mjs";
@@ -114,6 +115,38 @@ test("a paused page draws nothing in any view of the header, and wakes up to pla
   await expect(id(page, "clock")).not.toHaveText("00:08.000");
   await page.keyboard.press("Space");
   await expectRest(page);
+});
+
+/** Returns the pixels of both canvases of the picture. */
+const pixels = (page) =>
+  page.locator(".drawing-sheet > canvas").evaluateAll((canvases) => canvases.map((canvas) => canvas.toDataURL()));
+
+test("the last frame is painted even if the frames are far behind the drawing", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;at=8;room=flow");
+  await frames(page, 30);
+  // A frame has the time at which it began. On a slow device, that is long before the drawing that it should show.
+  await page.evaluate(() => {
+    const time = performance.now;
+    performance.now = () => time() + 3000;
+  });
+  await id(page, "view-brokers").click();
+  await playUntil(page, async (expect) => expect(await paintedTexts(page)).toContain("Broker 3"));
+});
+
+test("a picture is painted again when the browser has restored its canvas", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;at=8;room=brokers");
+  await frames(page, 60);
+  const loseContexts = () =>
+    page.locator(".drawing-sheet > canvas").evaluateAll((canvases) => {
+      for (const canvas of canvases) {
+        canvas.getContext("2d").reset();
+        canvas.dispatchEvent(new Event("contextrestored"));
+      }
+    });
+  await loseContexts();
+  const empty = await pixels(page);
+  await frames(page, 3);
+  expect(await pixels(page)).not.toEqual(empty);
 });
 
 test("no style has an endless animation, or an attribute inside :has()", async ({ page }) => {

@@ -1,8 +1,9 @@
 //! The canvases of the pictures on the screen. The frame loop paints them, without Yew.
 
 use super::pen::CanvasPen;
-use crate::browser::now_ms;
+use crate::browser::{now_ms, wake_frames};
 use crate::context::RunContext;
+use gloo::events::EventListener;
 use partitura_draw::{Backdrop, FrameShape};
 use partitura_run::Side;
 use partitura_scene::drawing::{Animator, Delayed};
@@ -32,14 +33,32 @@ struct Painter {
     pen: CanvasPen,
     backdrop_pen: CanvasPen,
     backdrop: Backdrop,
+    elements: [HtmlCanvasElement; 2],
+    size: (f64, f64),
+    /// Whether the browser has reset a canvas, as it does after it has lost the GPU. Its pixels and its scale are then gone.
+    is_reset: Rc<Cell<bool>>,
+    _on_reset: [EventListener; 2],
 }
 
 impl Painter {
-    fn new([back, front]: &[HtmlCanvasElement; 2], size: (f64, f64)) -> Option<Self> {
+    fn new(elements: &[HtmlCanvasElement; 2], size: (f64, f64)) -> Option<Self> {
+        let is_reset = Rc::<Cell<bool>>::default();
+        let on_reset = |element: &HtmlCanvasElement| {
+            let is_reset = is_reset.clone();
+            EventListener::new(element, "contextrestored", move |_| {
+                is_reset.set(true);
+                wake_frames();
+            })
+        };
+        let [back, front] = elements;
         Some(Self {
             pen: CanvasPen::new(front, size)?,
             backdrop_pen: CanvasPen::new(back, size)?,
             backdrop: Backdrop::default(),
+            elements: elements.clone(),
+            size,
+            _on_reset: [on_reset(back), on_reset(front)],
+            is_reset,
         })
     }
 
@@ -70,6 +89,10 @@ impl Canvas {
     }
 
     fn paint(&mut self, at_us: u64) {
+        if let Some(reset) = self.painter.take_if(|painter| painter.is_reset.get()) {
+            self.painter = Painter::new(&reset.elements, reset.size);
+            self.is_finished = false;
+        }
         if !self.is_finished
             && let Some(painter) = &mut self.painter
         {
@@ -127,6 +150,14 @@ impl Canvases {
     /// Makes `step_us` the time of the drawings until the next frame is painted.
     pub fn draw_for(&self, step_us: u64) {
         self.step_us.set(Some(step_us));
+    }
+
+    /// Whether each picture on the screen shows the frame at which it comes to rest.
+    pub fn are_finished(&self) -> bool {
+        self.all.borrow().iter().all(|canvas| {
+            let canvas = canvas.borrow();
+            canvas.is_finished || canvas.painter.is_none() || canvas.dropped_us.is_some()
+        })
     }
 
     /// Paints the frame at the display time `at_us`.
