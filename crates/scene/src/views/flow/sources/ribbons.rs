@@ -7,7 +7,7 @@ use crate::rates::usual_rate;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
-use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
+use partitura_draw::{Course, Ink, PathData, Placement, Point, Rect, Shape, around, path_along};
 use partitura_engine::base::KeyId;
 use partitura_run::lookahead::Arrival;
 use partitura_run::projections::traffic::{RouteKey, Samples};
@@ -270,7 +270,9 @@ impl Ribbons {
                 } else {
                     ink.stroke(ribbon.width).flat().faded(opacity)
                 };
-                paint.path(path_along(&ribbon.courses))
+                // Without a name, a key's new ribbons would be blended with those to other partitions.
+                let path = paint.path(path_along(&ribbon.courses));
+                Shape::group((ribbon.key, ribbon.partition), Placement::Layout, vec![path])
             };
             sheet.layer(
                 format!("ribbons-{}", of_source[0].source),
