@@ -96,8 +96,7 @@ impl TagLayout {
 
         // The callout of a moving tile passes over other texts anyway, so it does not look for free space. It stays
         // centred above or below the tile, because it would cover the tile while it changed sides.
-        let schedule = tile.travel.as_ref().and_then(|travel| travel.schedule);
-        let is_moving = schedule.is_some_and(|schedule| !schedule.has_ended);
+        let is_moving = tile.schedule().is_some_and(|schedule| !schedule.has_ended);
         let frame = if is_moving {
             let above = Point::new(-width / 2.0, -near.h / 2.0 - self.height());
             // Stay on the side that the name had in the last layout.

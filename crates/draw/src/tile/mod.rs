@@ -70,10 +70,28 @@ impl RecordLook {
 pub struct Travel {
     /// The points that the tile has passed, starting with its origin.
     pub route: Vec<Point>,
-    /// How long ago the tile set off, in milliseconds on the screen.
-    pub age_ms: f64,
-    /// For a tile whose arrival time is known. Its `route` is then that of the present leg only.
-    pub schedule: Option<Schedule>,
+    #[allow(missing_docs)] // Plain data.
+    pub timing: Timing,
+}
+
+/// When a tile is where on its route.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Timing {
+    /// The tile moves to its place in about a second.
+    Tween {
+        /// How long ago it set off, in milliseconds on the screen.
+        age_ms: f64,
+    },
+    /// The tile is that of a followed record. Its route is that of the present leg only.
+    Schedule(Schedule),
+    /// The view moves the tile itself, so it is always at its place. Its route only says where it first comes from.
+    Placed,
+}
+
+impl Default for Timing {
+    fn default() -> Self {
+        Self::Tween { age_ms: 0.0 }
+    }
 }
 
 /// Where a tile is whose legs have known times.
@@ -88,6 +106,14 @@ pub struct Schedule {
 }
 
 impl Travel {
+    /// How long ago the tile's tween began, in milliseconds on the screen; 0 if it has none.
+    pub fn age_ms(&self) -> f64 {
+        match self.timing {
+            Timing::Tween { age_ms } => age_ms,
+            Timing::Schedule(_) | Timing::Placed => 0.0,
+        }
+    }
+
     /// The number of points that the tile has passed. It has left its origin, even if the picture does not know one.
     pub(crate) fn passed(&self) -> usize {
         self.route.len().max(1)
@@ -217,6 +243,23 @@ impl Tile {
             ..Travel::default()
         });
         self
+    }
+
+    /// Marks a tile that its view moves from drawing to drawing, and that has come from `origin`.
+    pub fn placed_from(mut self, origin: Point) -> Self {
+        self.travel = Some(Travel {
+            route: vec![origin],
+            timing: Timing::Placed,
+        });
+        self
+    }
+
+    /// The schedule that the tile of a followed record has.
+    pub fn schedule(&self) -> Option<Schedule> {
+        match self.travel.as_ref()?.timing {
+            Timing::Schedule(schedule) => Some(schedule),
+            Timing::Tween { .. } | Timing::Placed => None,
+        }
     }
 
     /// Whether the tile is highlighted as a named record.

@@ -3,7 +3,7 @@
 use super::held_labels::HeldLabels;
 use super::{Drawing, DrawingRequest, ViewState};
 use crate::views::DrawnView;
-use partitura_draw::{Animation, Flights, FrameShape, Layer, Placement, Shape, TileMotion, Transition};
+use partitura_draw::{Animation, FrameShape, Layer, MovingTiles, Placement, Shape, TileMotion, Transition};
 use partitura_lesson::{ANSWER_DELAY_US, ViewId};
 use partitura_run::playback::Playback;
 use std::mem::replace;
@@ -23,7 +23,7 @@ pub struct Animator {
 #[derive(Debug, Clone, Default)]
 struct Memory {
     state: ViewState,
-    flights: Flights,
+    tiles: MovingTiles,
     labels: HeldLabels,
     /// The display time of the drawing.
     at_us: u64,
@@ -84,9 +84,9 @@ impl Animator {
             transition = Transition::Jump;
         }
         // Move the tiles that travel. `size.0` is the width of the picture.
-        self.memory.flights.follow(drawing.size.0, &drawing.tiles, motion);
+        self.memory.tiles.follow(drawing.size.0, &drawing.tiles, motion);
 
-        let mut layers = drawing.with_tiles(self.memory.flights.shapes(drawing.size));
+        let mut layers = drawing.with_tiles(self.memory.tiles.shapes(drawing.size));
         // In a picture with large text, a short-lived label is held on screen until it can be read. Other pictures are
         // for experts, who read a paused run closely, and the end of a clip must show exactly what is true.
         let holds_labels = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
@@ -128,7 +128,7 @@ impl Animator {
     /// Whether a tile of the last drawing has yet to arrive.
     #[cfg(test)]
     pub(crate) fn is_under_way(&self, tile: &partitura_draw::Tile) -> bool {
-        self.memory.flights.is_under_way(tile.id)
+        self.memory.tiles.is_under_way(tile.id)
     }
 }
 

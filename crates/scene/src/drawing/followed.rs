@@ -2,7 +2,7 @@
 
 use super::Sheet;
 use crate::palette::record_of;
-use partitura_draw::{Point, RecordLook, Rect, Schedule, Tile, TileId, Travel};
+use partitura_draw::{Point, RecordLook, Rect, Schedule, Tile, TileId, Timing, Travel};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::projections::traffic::{RecordId, RouteKey};
@@ -68,13 +68,12 @@ impl<'r> Sheet<'r> {
         let inside = |point: Point| Point::new(point.x.max(margin_x), point.y.min(self.drawing.size.1 - margin_y));
         tile.travel = Some(Travel {
             route: route.into_iter().map(inside).collect(),
-            schedule: Some(Schedule {
+            timing: Timing::Schedule(Schedule {
                 // The end time serves as the id of the leg.
                 leg: leg.time.end,
                 progress: leg.progress(self.now),
                 has_ended: self.now >= leg.time.end,
             }),
-            ..Travel::default()
         });
         self.record_once(tile);
     }

@@ -5,7 +5,7 @@ use super::Hotspot;
 use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
-use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile};
+use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile, Travel};
 use std::mem::take;
 use tiny_sort::stable::sort_by;
 
@@ -49,9 +49,9 @@ impl Sheet<'_> {
         }
 
         // Only a followed tile has a schedule. It gets a negative age, so that it sorts first.
-        let age_ms = |tile: &Tile| match &tile.travel {
-            Some(travel) if travel.schedule.is_some() => -1.0,
-            travel => travel.as_ref().map_or(0.0, |travel| travel.age_ms),
+        let age_ms = |tile: &Tile| match tile.schedule() {
+            Some(_) => -1.0,
+            None => tile.travel.as_ref().map_or(0.0, Travel::age_ms),
         };
         let mut tiles = Vec::from_iter(self.drawing.tiles.iter_mut().filter(|tile| tile.is_named()));
         sort_by(&mut tiles, |a, b| age_ms(a).total_cmp(&age_ms(b)));

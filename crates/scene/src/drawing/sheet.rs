@@ -11,7 +11,7 @@ use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
 use partitura_draw::symbols::Badge;
-use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Tile, text_at};
+use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Tile, Tween, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::projections::traffic::RecordId;
@@ -239,6 +239,16 @@ impl<'r> Sheet<'r> {
     /// Returns the time since `at_us`, in milliseconds on the screen at the present speed.
     pub(crate) fn age_ms(&self, at_us: Micros) -> f64 {
         self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
+    }
+
+    /// Returns the virtual time that passes in `ms` milliseconds on the screen at the present speed.
+    pub(crate) fn virtual_us(&self, ms: f64) -> Micros {
+        (1e3 * ms * self.speed) as Micros
+    }
+
+    /// Returns the progress, from 0 to 1, of a record that sets off at `start_us` and travels for `duration_us`.
+    pub(crate) fn tween(&self, start_us: Micros, duration_us: Micros) -> f64 {
+        Tween { start_us, duration_us }.progress(self.now)
     }
 
     /// Returns how far a slow change of `part` has come, from 0 to 1. It begins when the time `changed_us` of its last

@@ -175,7 +175,7 @@ impl Sheet<'_> {
         let origin = Point::new(line.x - 0.5 * side, line.lane.centre().y);
         let route = Rc::new(Route::new([origin].into_iter().chain(line.points())));
         for (at_us, id) in read.since(from_us) {
-            let progress = self.age_ms(at_us) / COPY_MS;
+            let progress = self.tween(at_us, self.virtual_us(COPY_MS));
             let predates_clip = self.style.clip_start_us.is_some_and(|start_us| at_us <= start_us);
             // The records come newest first, so once one has arrived, all the rest have. Also, a lesson's clip begins
             // and ends with all its tiles at rest.

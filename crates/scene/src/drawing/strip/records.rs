@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::symbols::{cross_symbol, empty_slots, more_records, open_lane, tick_symbol};
 use partitura_draw::{
-    Ink, PathData, Placement, READ_OPACITY, RecordLook, Rect, Shape, Strip, Tile, TileId, Travel, draw_tiles,
+    Ink, PathData, Placement, READ_OPACITY, RecordLook, Rect, Shape, Strip, Tile, TileId, Timing, Travel, draw_tiles,
 };
 use partitura_engine::base::{KeyId, Micros, Offset, ShortMap};
 use partitura_engine::log::Log;
@@ -273,8 +273,10 @@ impl Sheet<'_> {
     fn add_named(&mut self, record: &StoredRecord, mut tile: Tile) {
         // Of a record's tiles in several logs, the youngest gets the name.
         tile.travel = Some(Travel {
-            age_ms: self.age_ms(record.sent_us),
-            ..Travel::default()
+            route: Vec::new(),
+            timing: Timing::Tween {
+                age_ms: self.age_ms(record.sent_us),
+            },
         });
         // A duplicate has the id of its original.
         while self.drawing.tiles.iter().any(|other| other.id == tile.id) {

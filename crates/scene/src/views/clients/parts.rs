@@ -11,8 +11,8 @@ use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
 use std::rc::Rc;
 
-/// The time that a transfer's symbol takes to travel along its band, in microseconds of wall-clock time.
-const TRAVEL_US: f64 = 900_000.0;
+/// The time on the screen that a transfer's symbol takes to travel along its band.
+const TRAVEL_MS: f64 = 900.0;
 
 /// The colour of a producer's topic.
 pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
@@ -98,8 +98,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     sheet
         .back
         .extend(courses.iter().map(|course| paint.path(course.path())));
-    // A symbol takes `TRAVEL_US` on the screen. `travel_us` is that in virtual time, limited to the transfers kept.
-    let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
+    let travel_us = sheet.virtual_us(TRAVEL_MS).clamp(1, Transfers::KEPT_US);
     let route = Rc::new(Route::along(courses));
     let side = (0.6 * width).clamp(7.0, 16.0);
     let draw = |centre| vec![ink.fill().edged(Ink::Paper, 1.0).record(around(centre, side, side))];
@@ -111,8 +110,9 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
             continue;
         }
         last_age_us = Some(age_us);
-        let distance = route.length() * age_us as f64 / travel_us as f64;
-        travellers.push(Route::traveller(&route, sheet.now - age_us, distance, &draw));
+        let start_us = sheet.now - age_us;
+        let distance = route.length() * sheet.tween(start_us, travel_us);
+        travellers.push(Route::traveller(&route, start_us, distance, &draw));
     }
     // The two ends of the route identify the layer.
     let id = format!("parcels-{:.0?}-{:.0?}", route.at(0.0), route.at(route.length()));

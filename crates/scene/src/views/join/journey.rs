@@ -2,15 +2,16 @@
 
 use super::topology::{TopicRole, Topology};
 use crate::drawing::Sheet;
+use partitura_draw::Tween;
 use partitura_engine::base::{Micros, ShortMap, ValueId};
 use partitura_engine::sim::Focus;
 use partitura_run::projections::streams::StreamOutcome;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
-/// The wall-clock time that a record takes from one stop to the next, in microseconds.
-const LEG_US: f64 = 850_000.0;
-/// The fraction of `LEG_US` during which a record moves, so that its tile reaches a stop before the result is drawn.
+/// The time on the screen that a record takes from one stop to the next.
+const LEG_MS: f64 = 850.0;
+/// The fraction of that time during which a record moves, so that its tile reaches a stop before the result is drawn.
 const MOVING: f64 = 0.78;
 /// The highest rate, in records per wall-clock second, at which records are animated. Above it, they appear at their
 /// stops at once.
@@ -96,8 +97,8 @@ impl Journeys {
         }
 
         let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
-        // A leg is the move from one stop to the next. It takes a fixed wall-clock time, here turned into virtual time.
-        let animated_leg_us = (LEG_US * sheet.speed) as Micros;
+        // A leg is the move from one stop to the next.
+        let animated_leg_us = sheet.virtual_us(LEG_MS);
         // At a high rate, records are not animated, and appear at their stops at once.
         let leg_us = if rate as f64 * sheet.speed > MAX_PER_S {
             0
@@ -150,8 +151,11 @@ impl Journeys {
         let leg = |ends: &[(Stop, Micros)]| {
             let (from, _) = ends[0];
             let (to, arrives_us) = ends[1];
-            let share_left = arrives_us.saturating_sub(self.now) as f64 / self.leg_us.max(1) as f64;
-            (from, to, ((1.0 - share_left) / MOVING).min(1.0))
+            let tween = Tween {
+                start_us: arrives_us - self.leg_us,
+                duration_us: (MOVING * self.leg_us as f64) as Micros,
+            };
+            (from, to, tween.progress(self.now))
         };
         begun.map(leg).collect()
     }

@@ -55,7 +55,11 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
         };
         let tile = tile(sheet, journey, within(rect, (sheet.size.0, scene.layout.body.bottom())));
         // When there are too many records to animate, a record gets no route.
-        sheet.record(tile.along(scene.journeys.has_legs().then_some(origin)));
+        sheet.record(if scene.journeys.has_legs() {
+            tile.placed_from(origin)
+        } else {
+            tile
+        });
     }
 }
 

@@ -1,7 +1,7 @@
 //! The tiles of the jobs in one broker.
 
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, Point, Rect, Shape, Tile, Travel, draw_tiles};
+use partitura_draw::{Ink, Point, Rect, Shape, Tile, Timing, Travel, draw_tiles};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_engine::wire::WorkItem;
 use partitura_run::projections::traffic::RecordId;
@@ -96,8 +96,9 @@ impl JobTiles {
         let sent_us = if route.entry.is_empty() { None } else { job.sent_us };
         tile.travel = Some(Travel {
             route: [route.entry, route.onward].concat(),
-            age_ms: sent_us.map_or(0.0, |at_us| sheet.age_ms(at_us)),
-            schedule: None,
+            timing: Timing::Tween {
+                age_ms: sent_us.map_or(0.0, |at_us| sheet.age_ms(at_us)),
+            },
         });
         tile
     }

@@ -11,10 +11,9 @@ use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, 
 use partitura_lesson::IntendedSymptom;
 use partitura_run::RecordName;
 
-/// The wall-clock time that a record takes to move to its bucket, in microseconds. A highlighted or dropped record
-/// takes longer.
-const USUAL_WAY_US: f64 = 700_000.0;
-const SLOW_WAY_US: f64 = 2_200_000.0;
+/// The time on the screen that a record takes to move to its bucket. A highlighted or dropped record takes longer.
+const USUAL_WAY_MS: f64 = 700.0;
+const SLOW_WAY_MS: f64 = 2_200.0;
 /// The maximum number of records that move towards one bucket at a time. Older ones appear in the bucket at once.
 const MAX_ON_THEIR_WAY: usize = 16;
 
@@ -33,9 +32,11 @@ pub(super) struct WindowRecords<'d> {
 impl WindowRecords<'_> {
     /// Returns the fraction of its path that `record` has covered, from 0 to 1.
     fn progress(&self, sheet: &Sheet, record: &Arrival, is_slow: bool) -> f64 {
-        let wall_us = if is_slow { SLOW_WAY_US } else { USUAL_WAY_US };
-        let way_us = (wall_us * sheet.speed).min((self.window.end - self.window.start) as f64 / 3.0);
-        (sheet.now.saturating_sub(record.at_us) as f64 / way_us).min(1.0)
+        let way_us = sheet.virtual_us(if is_slow { SLOW_WAY_MS } else { USUAL_WAY_MS });
+        sheet.tween(
+            record.at_us,
+            way_us.min(self.window.end.abs_diff(self.window.start) / 3),
+        )
     }
 
     /// Returns the counted records that are still known, each with its index in the bucket and its progress.
@@ -111,8 +112,7 @@ impl WindowRecords<'_> {
         let mut resting = Vec::new();
         let mut shapes = Vec::new();
         let mut travellers = Vec::new();
-        // A record flies from the present time on the axis (`progress` 0) into the bucket (1). Its tile is drawn where it
-        // is now. `along` names only its origin, so that a new tile moves in from there instead of fading in.
+        // A record flies from the present time on the axis (`progress` 0) into the bucket (1).
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
             if is_highlighted(sheet, record) {
@@ -130,11 +130,11 @@ impl WindowRecords<'_> {
                     self.row as u16,
                     around(point_along(&route, progress), side, side),
                 );
-                travellers.push(tile.with_text(sheet.shown.palette.text(subject)).along([route[0]]));
+                travellers.push(tile.with_text(sheet.shown.palette.text(subject)).placed_from(route[0]));
             } else if progress < 1.0 {
                 let route = self.way(record, position);
                 let rect = around(point_along(&route, progress), side, side);
-                travellers.push(self.quiet_tile(sheet, record, rect).along([route[0]]));
+                travellers.push(self.quiet_tile(sheet, record, rect).placed_from(route[0]));
             } else if has_tiles {
                 resting.push(self.quiet_tile(sheet, record, around(position, side, side)));
             }
@@ -179,7 +179,7 @@ impl WindowRecords<'_> {
             let progress = self.progress(sheet, record, is_slow);
             let tile_centre = point_along(&route, progress);
             // The last record keeps its trail for twice the time that its way takes on the screen.
-            let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
+            let is_recent = sheet.age_ms(record.at_us) < 2.0 * SLOW_WAY_MS;
             let is_last = number + 1 == dropped.len();
             let has_trail = is_highlighted(sheet, record) || (is_recent && is_last);
             if has_trail {
@@ -203,7 +203,7 @@ impl WindowRecords<'_> {
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(tile_centre, side, side));
             let name = name_of(sheet, record);
             let undimmed = tile.quiet_if(false);
-            sheet.record(undimmed.with_text(&name.subject).along([route[0]]));
+            sheet.record(undimmed.with_text(&name.subject).placed_from(route[0]));
             let time = self.axis.time_text(record.timestamp);
             let description = format!("{} from {time} was dropped: its window was closed.", name.label());
             let bounds = around(resting_place, side, side);

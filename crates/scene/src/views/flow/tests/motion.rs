@@ -55,13 +55,8 @@ fn a_redriven_record_comes_from_the_dlq() {
     let mut comes_from_the_dlq = Vec::new();
     watch(playback, 35_200_000, 10_000, |picture| {
         let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
-        let starts = own.filter_map(|tile| {
-            tile.travel
-                .as_ref()
-                .filter(|travel| travel.schedule.is_some())?
-                .route
-                .first()
-        });
+        let followed = own.filter(|tile| tile.schedule().is_some());
+        let starts = followed.filter_map(|tile| tile.travel.as_ref()?.route.first());
         comes_from_the_dlq.extend(starts.map(|start| start.y >= picture.log("dead-letters").rect.y));
     });
     assert_eq!(comes_from_the_dlq.first(), Some(&true));

@@ -162,6 +162,6 @@ fn draw_in_flight(sheet: &mut Sheet, column: &Column) {
         if column.origin() != Region::East {
             tile.title = None;
         }
-        sheet.record_once(tile.along([cell.centre()]));
+        sheet.record_once(tile.placed_from(cell.centre()));
     }
 }

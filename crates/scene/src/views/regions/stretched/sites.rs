@@ -112,6 +112,6 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
         && let Some(record) = StoredRecord::at(model.sites[leader].log, site.log.end())
     {
         let tile = sheet.keyed_tile(record.id, instance, rect, shows_keys).without_name();
-        sheet.record_once(tile.along([from]));
+        sheet.record_once(tile.placed_from(from));
     }
 }
