@@ -25,6 +25,7 @@ pub mod handout;
 pub mod headline;
 pub mod heap;
 pub mod history;
+pub mod holds;
 pub mod intent;
 pub mod journal;
 mod keyframes;

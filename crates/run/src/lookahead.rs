@@ -3,6 +3,7 @@
 //! **Invariant:** the clone changes nothing in the run.
 
 use crate::Run;
+use crate::holds::{Hold, Holds};
 use crate::legs::{Leg, Legs, entry_at};
 use crate::projections::traffic::{RecordId, RouteKey};
 use partitura_engine::base::{BrokerId, EventId, Micros, NodeId};
@@ -39,6 +40,8 @@ pub(crate) struct Pace {
     /// The moment up to which the speed stays the same, and nothing is skipped.
     pub(crate) steady_until_us: Micros,
     pub(crate) pause_us: Micros,
+    /// The partition whose milestones get holds.
+    pub(crate) held_partition: Option<u16>,
 }
 
 struct Ahead {
@@ -51,7 +54,8 @@ struct Ahead {
 /// What is about to happen in a run.
 #[derive(Default)]
 pub(crate) struct Lookahead {
-    pub(crate) legs: Legs,
+    legs: Legs,
+    holds: Holds,
     /// In the order of their times; `None` if the run is not played ahead.
     arrivals: Option<Vec<Arrival>>,
     /// The configured rate of the shown topic in the clone, in records per second.
@@ -64,12 +68,23 @@ impl Lookahead {
     pub(crate) fn forget_future(&mut self) {
         self.ahead = None;
     }
+
+    /// Returns how far the run may go in a step from `now` to `target`, which it would take at `permille` of real time.
+    pub(crate) fn limit(&self, now: Micros, target: Micros, permille: u32) -> Micros {
+        let of_legs = self.legs.limit(now, target, permille);
+        of_legs.min(self.holds.limit(now, target, permille))
+    }
 }
 
 impl Run {
     /// The legs of the followed records, the next ones included.
     pub fn legs(&self) -> &[Leg] {
         self.lookahead.legs.all()
+    }
+
+    /// The hold that the playback is in.
+    pub fn hold(&self) -> Option<Hold> {
+        self.lookahead.holds.at(self.now())
     }
 
     /// The records that are about to be stored, the next one first. `None` if the run has not been played ahead, as one
@@ -127,6 +142,9 @@ impl Run {
         // The screen time of a leg depends on the speed, so schedule only legs that end before a change of speed or a
         // pause.
         legs.schedule(now, pace.permille, pace.steady_until_us.min(pace.pause_us));
+        let milestones = &ahead.run.projections().milestones;
+        let holds = |partition| Holds::new(partition, milestones.of_failover(partition), pace.permille);
+        self.lookahead.holds = pace.held_partition.map(holds).unwrap_or_default();
         self.lookahead.rate = ahead.run.focus().rate();
         self.lookahead.ahead = Some(ahead);
     }

@@ -1,6 +1,6 @@
 //! A snapshot of one run at one moment, which all views and panels draw from.
 
-use crate::failover::hold_back_new_leaders;
+use crate::failover::show_milestones;
 use crate::marks::{Highlights, after_a_change, before_the_answer, resolve_highlights};
 use crate::palette::Palette;
 use crate::symptom_marks::intended_symptom_ink;
@@ -57,8 +57,9 @@ impl ShownRun {
         if playback.has_only_earlier_losses() {
             symptoms.remove(SymptomKind::RecordsLost);
         }
-        // A lesson shows one change at a time, so the old leader stays for a moment after a failover.
-        hold_back_new_leaders(&mut view, run, playback.beat_us());
+        if let Some(hold) = run.hold() {
+            show_milestones(&mut view, &hold);
+        }
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
 

@@ -1,11 +1,11 @@
-//! Decides whether a run is played ahead, and which records its picture follows.
+//! Decides whether a run is played ahead, which records its picture follows, and where it holds.
 
 use super::Playback;
 use crate::legs::{Leg, Stop};
 use crate::lookahead::Pace;
 use crate::{RecordName, Run};
 use partitura_engine::base::Micros;
-use partitura_lesson::{Speed, ViewId};
+use partitura_lesson::{Detail, PartitionRef, Speed, Target, ViewId};
 
 /// The most records in a second on the screen at which a run is played twice: in a lesson or on the stage, and in the
 /// workbench, where only records that the eye can follow are worth it.
@@ -46,6 +46,23 @@ impl Playback {
         targets.filter_map(RecordName::from_target).collect()
     }
 
+    /// The partition whose failover the picture can show step by step: that of a close-up with the controller.
+    fn held_partition(&self) -> Option<u16> {
+        let details = self.details()?;
+        let has_controller = details.has(Detail::CloseUp) && details.has(Detail::Heartbeats);
+        // A hold would stop both runs of a comparison.
+        if !has_controller || self.own_view() != Some(ViewId::Brokers) || self.is_comparing() {
+            return None;
+        }
+        if self.mode.is_stage() {
+            return Some(0);
+        }
+        self.step()?.highlight.iter().find_map(|pointer| match pointer.target {
+            Target::Partition(PartitionRef::Index(index)) => Some(index),
+            _ => None,
+        })
+    }
+
     /// Forgets all that was on its way, because the run jumps.
     pub(super) fn reset_lookahead(&mut self) {
         self.runs
@@ -65,6 +82,7 @@ impl Playback {
             permille,
             steady_until_us: changes.into_iter().flatten().min().unwrap_or(Micros::MAX),
             pause_us: self.pause_at.unwrap_or(Micros::MAX),
+            held_partition: self.held_partition(),
         };
 
         // A followed record can slow its run down. In a comparison that would slow both runs, so none is followed.

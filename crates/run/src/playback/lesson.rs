@@ -167,7 +167,7 @@ impl Playback {
 
     /// Returns the virtual time that one second on the screen covers, in which a lesson shows only one change. Returns
     /// 0 unless the step plays as written at a fixed speed and its clip is not over.
-    pub fn beat_us(&self) -> Micros {
+    fn beat_us(&self) -> Micros {
         match self.speed() {
             Speed::Permille(permille) if self.plays_as_written() && !self.is_clip_over() => {
                 1_000 * Micros::from(permille)

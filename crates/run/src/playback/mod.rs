@@ -287,12 +287,12 @@ impl Playback {
             return has_found_result || has_recalled_events;
         };
 
-        // Keep up with a server, but stop at a pause, at a change of speed, and where a leg begins or ends.
+        // Keep up with a server, but stop at a pause, at a change of speed, and where a leg or a hold begins or ends.
         let target = target.max(self.present_us());
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let target = self.next_speed_change().map_or(target, |change| change.min(target));
         let target = match speed {
-            Speed::Permille(permille) => self.run().lookahead.legs.limit(now, target, permille),
+            Speed::Permille(permille) => self.run().lookahead.limit(now, target, permille),
             Speed::Max => target,
         };
         // A clip can skip a long wait. Play only up to its start, and jump from there.

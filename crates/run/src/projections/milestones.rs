@@ -1,16 +1,63 @@
-//! Keeps the important events apart, so that thousands of fetches do not displace them.
+//! Keeps the important events apart, so that thousands of fetches do not displace them, and finds the steps of a failover
+//! among them.
 
 use crate::history::Mark;
 use crate::why::{Labels, executed_command_label};
-use partitura_engine::base::TopicId;
+use partitura_engine::base::{BrokerId, BrokerIds, Micros, NodeId, ShortMap, TopicId};
 use partitura_engine::command::CommandFact;
-use partitura_engine::trace::{Event, Fact, FieldValue, MarkKind, fill};
+use partitura_engine::trace::{Event, Fact, FenceWhy, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
+
+/// What happens at a milestone of a failover, in the order in which it does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum MilestoneKind {
+    /// The controller fences the leader.
+    SessionExpired,
+    /// The leader leaves the ISR.
+    IsrShrunk,
+    /// The controller elects another replica.
+    LeaderElected,
+    /// A producer addresses the new leader.
+    ProducerRerouted,
+    /// The new leader stores its first records.
+    BufferSent,
+}
+
+/// One step of a partition's failover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Milestone {
+    #[allow(missing_docs)] // Plain data.
+    pub kind: MilestoneKind,
+    /// The time of the event that shows it to have happened. Several milestones can have the same.
+    pub at_us: Micros,
+    /// The leader that has failed.
+    pub from: BrokerId,
+    /// The leader that replaces it.
+    pub to: BrokerId,
+}
+
+impl Milestone {
+    /// Says what happens, without a full stop.
+    pub fn sentence(&self, ids: &BrokerIds) -> String {
+        let (from, to) = (ids.of(self.from), ids.of(self.to));
+        match self.kind {
+            MilestoneKind::SessionExpired => format!("The session of broker {from} runs out"),
+            MilestoneKind::IsrShrunk => format!("Broker {from} leaves the ISR"),
+            MilestoneKind::LeaderElected => format!("The controller elects broker {to}"),
+            MilestoneKind::ProducerRerouted => format!("The producer turns to broker {to}"),
+            MilestoneKind::BufferSent => "The producer sends what it has buffered".to_owned(),
+        }
+    }
+}
 
 /// The most recent important events (milestones) of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Milestones {
     last: VecDeque<Event>,
+    /// The last broker whose session has expired, and when.
+    expired: Option<(BrokerId, Micros)>,
+    /// The last failover of each partition of the shown topic, as far as it has come.
+    failovers: ShortMap<u16, Vec<Milestone>>,
 }
 
 impl Milestones {
@@ -22,8 +69,14 @@ impl Milestones {
         self.last.iter().rev()
     }
 
+    /// The milestones of the last failover of that partition of the shown topic, in their order.
+    pub fn of_failover(&self, partition: u16) -> &[Milestone] {
+        self.failovers.get(&partition).map_or(&[], Vec::as_slice)
+    }
+
     /// Keeps the event if it is a milestone. If `topic` is given, events on the partitions of other topics are ignored.
     pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
+        self.follow_failover(event, topic);
         if !event.fact.is_milestone() || !concerns_topic(&event.fact, topic) {
             return;
         }
@@ -31,6 +84,43 @@ impl Milestones {
             self.last.pop_front();
         }
         self.last.push_back(*event);
+    }
+
+    fn follow_failover(&mut self, event: &Event, topic: Option<TopicId>) {
+        use MilestoneKind::{BufferSent, IsrShrunk, LeaderElected, ProducerRerouted, SessionExpired};
+        let at_us = event.at;
+        match event.fact {
+            Fact::BrokerFenced { broker, why } => {
+                self.expired = (why == FenceWhy::SessionExpired).then_some((broker, at_us));
+            }
+            Fact::LeaderElected { partition, leader, .. } if Some(partition.topic) == topic => {
+                let milestones = self.failovers.or_default(partition.index);
+                milestones.clear();
+                // The controller fences a broker and replaces it as a leader in one step.
+                if let Some((from, _)) = self.expired.filter(|(_, expired_us)| *expired_us == at_us) {
+                    let kinds = [SessionExpired, IsrShrunk, LeaderElected];
+                    milestones.extend(kinds.map(|kind| Milestone {
+                        kind,
+                        at_us,
+                        from,
+                        to: leader,
+                    }));
+                }
+            }
+            Fact::Appended {
+                partition,
+                as_leader: true,
+                ..
+            } if Some(partition.topic) == topic => {
+                if let Some(milestones) = self.failovers.get_mut(&partition.index)
+                    && let Some(&last) = milestones.last()
+                    && (last.kind, event.node) == (LeaderElected, NodeId::from(last.to))
+                {
+                    milestones.extend([ProducerRerouted, BufferSent].map(|kind| Milestone { kind, at_us, ..last }));
+                }
+            }
+            _ => {}
+        }
     }
 }
 
@@ -89,7 +179,7 @@ fn of_command(command: CommandFact, yours: bool, labels: &Labels) -> (MarkKind, 
 mod tests {
     use super::*;
     use crate::why::command_label;
-    use partitura_engine::base::{BrokerId, BrokerIds, Dictionary, NodeId, PartitionId};
+    use partitura_engine::base::{Dictionary, PartitionId};
     use partitura_engine::command::ProcessFault;
     use partitura_engine::sim::Command;
     use partitura_engine::trace::{Election, Names};

@@ -100,6 +100,8 @@ pub struct Projections {
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
     leader_changes: ShortMap<u16, LeaderChange>,
+    /// The highest high watermark of each replica of the shown topic, because a crash resets it to a checkpoint.
+    high_watermarks: ShortMap<(NodeId, u16), Offset>,
     fenced: Vec<BrokerId>,
     /// Records that were acknowledged and then lost.
     lost: u64,
@@ -288,6 +290,22 @@ impl Projections {
             }
         }
         self.milestones.absorb(event, topic);
+        match event.fact {
+            Fact::HighWatermarkMoved { partition, to } if Some(partition.topic) == topic => {
+                let highest = self
+                    .high_watermarks
+                    .or_insert_with((event.node, partition.index), || to);
+                *highest = to.max(*highest);
+            }
+            Fact::Truncated { partition, to, .. } if Some(partition.topic) == topic => {
+                let highest = self
+                    .high_watermarks
+                    .or_insert_with((event.node, partition.index), || Offset::ZERO);
+                *highest = to.min(*highest);
+            }
+            Fact::DiskLost => self.high_watermarks.retain(|(node, _), _| *node != event.node),
+            _ => {}
+        }
         self.round_trips.absorb(event, focus, topic);
         self.reasons.absorb(event, focus.trace());
         if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
@@ -329,6 +347,12 @@ impl Projections {
     /// The last change of that partition's leader; `None` while it has its first one.
     pub fn leader_change(&self, partition: u16) -> Option<LeaderChange> {
         self.leader_changes.get(&partition).copied()
+    }
+
+    /// The offset below which the replica of that partition on `broker` has known its records to be committed.
+    pub fn known_high_watermark(&self, broker: BrokerId, partition: u16) -> Offset {
+        let highest = self.high_watermarks.get(&(broker.into(), partition));
+        highest.copied().unwrap_or(Offset::ZERO)
     }
 
     fn note_election(&mut self, partition: u16, event: &Event) {

@@ -24,7 +24,7 @@ pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {
         (hot, 8),
         (consumer, 4),
         (salt, 8),
-        (crash, 13),
+        (crash, 18),
         (restart, 10),
         (pill, 5),
         (retries, 26),

@@ -193,8 +193,7 @@ fn faults_of_step(lesson: &str, number: usize, step: &Step, view: ViewId) -> Vec
 #[test]
 fn a_caption_makes_way_for_the_label_of_a_step() {
     let texts = drawing(&open_step("broker-dies", 4, 12_000_000), ViewId::Brokers, PHONE_SIZE).texts();
-    let counts_records = |text: &String| text.ends_with(" buffered") || text.ends_with(" in the producer");
-    assert!(texts.iter().any(counts_records), "{texts:?}");
+    assert!(texts.contains(&"ISR: in sync".to_owned()), "{texts:?}");
     assert!(texts.contains(&"no heartbeats".to_owned()), "{texts:?}");
 }
 

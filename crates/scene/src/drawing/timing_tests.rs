@@ -9,6 +9,7 @@ use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Ti
 use partitura_run::intent::Intent;
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::preset::Preset;
+use partitura_run::projections::milestones::MilestoneKind;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -145,7 +146,7 @@ impl Viewing {
                 .iter()
                 .filter(|tile| record_of(tile) == Some(leg.record));
             let moving = Vec::from_iter(tiles.clone().filter(|tile| film.animator.is_under_way(tile)));
-            let is_followed = |tile: &&Tile| tile.travel.as_ref().is_some_and(|travel| travel.schedule.is_some());
+            let is_followed = |tile: &&Tile| tile.schedule().is_some();
             let Some(tile) = tiles.clone().find(is_followed) else {
                 self.faults.push(format!("no tile on the way to {:?}", leg.stop));
                 continue;
@@ -252,7 +253,7 @@ fn a_failed_order_is_one_tile_on_its_way_through_the_retry_topic() {
 
 #[test]
 fn an_order_can_be_followed_through_a_failover() {
-    for step in [1, 2, 4] {
+    for step in [1, 4] {
         let viewing = Viewing::of_clip("broker-dies", step, PHONE_SIZE);
         assert_eq!(viewing.stops(), ["log", "replica"]);
         assert_eq!(viewing.faults, [""; 0]);
@@ -271,6 +272,71 @@ fn a_count_and_a_caption_change_when_the_record_has_landed() {
             report_us.is_some_and(|us| REPORT_US.contains(&us)),
             "{text}: {report_us:?}"
         );
+    }
+}
+
+/// Plays on until `is_over`, and returns each headline of a hold with the time for which the playback has stayed in it.
+fn holds(film: &mut Film, is_over: impl Fn(&Film) -> bool) -> Vec<(String, u64)> {
+    let mut holds: Vec<(String, u64)> = Vec::new();
+    while !is_over(film) {
+        film.wait(SECOND / 50);
+        let run = film.playback.run();
+        let Some(hold) = run.hold() else { continue };
+        let sentence = hold.milestone.sentence(run.focus().names().brokers);
+        match holds.last_mut() {
+            Some((last, us)) if *last == sentence => *us += SECOND / 50,
+            _ => holds.push((sentence, 0)),
+        }
+        // The counters wait with the picture.
+        let leader = run.focus().view().partitions[0].leader;
+        let is_elected = hold.milestone.kind > MilestoneKind::LeaderElected;
+        assert_eq!(
+            leader,
+            Some(if is_elected {
+                hold.milestone.to
+            } else {
+                hold.milestone.from
+            })
+        );
+    }
+    holds
+}
+
+const FAILOVER: [&str; 5] = [
+    "The session of broker 3 runs out",
+    "Broker 3 leaves the ISR",
+    "The controller elects broker 1",
+    "The producer turns to broker 1",
+    "The producer sends what it has buffered",
+];
+
+#[test]
+fn each_milestone_of_a_failover_is_held_and_the_run_stays_the_same() {
+    let mut stage = Film::of_stage(PHONE_SIZE);
+    stage.press(Intent::Try(Preset::CrashLeader));
+    let on_stage = holds(&mut stage, |film| film.playback.run().now() > 20 * SECOND);
+    let mut lesson = Film::of_step("broker-dies", 4, PHONE_SIZE);
+    lesson.start_clip();
+    let in_lesson = holds(&mut lesson, |film| !film.playback.is_playing());
+
+    // The lesson's slow motion shows the producer's messages as they are.
+    for (holds, sentences) in [(on_stage, &FAILOVER[..]), (in_lesson, &FAILOVER[..3])] {
+        assert_eq!(Vec::from_iter(holds.iter().map(|(sentence, _)| sentence)), sentences);
+        assert!(holds.iter().all(|(_, us)| *us >= SPACING_US), "{holds:?}");
+    }
+    let run = lesson.playback.run();
+    let plain = crate::playing::open_step("broker-dies", 4, run.now());
+    assert_eq!(plain.run().world().trace().digest(), run.world().trace().digest());
+}
+
+#[test]
+fn a_press_on_kill_has_its_effect_at_once() {
+    for (step, text) in [(2, "Broker 3 is killed"), (5, "Broker 2 is killed")] {
+        let mut film = Film::of_step("broker-dies", step, PHONE_SIZE);
+        film.wait(SECOND);
+        let pressed_us = film.now_us;
+        let delay_us = Viewing::of(&mut film, Film::start_clip, 2).appeared[text] - pressed_us;
+        assert!(delay_us <= SECOND / 2, "{text}: {delay_us}");
     }
 }
 

@@ -51,6 +51,13 @@ impl StatusLine {
             return None;
         }
         // The special cases come first, in order of priority.
+        let run = playback.runs().or_left(side);
+        if let Some(hold) = run.hold() {
+            return Some(Self {
+                tone: HeadlineTone::Warn,
+                ..Self::plain(&hold.milestone.sentence(run.focus().names().brokers))
+            });
+        }
         // A step has captions for the events that it `shows`. They apply only while the user has changed nothing.
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
             return Self::from_lesson_step(playback, symptoms);
@@ -63,7 +70,6 @@ impl StatusLine {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
         }
-        let run = playback.runs().or_left(side);
         if playback.mode().is_stage()
             && let Some(line) = Self::from_last_action(run, symptoms)
         {

@@ -135,17 +135,20 @@ mod sweep {
 }
 
 #[test]
-fn a_failover_has_three_beats() {
+fn a_failover_shows_one_change_at_a_time() {
     let mut pictures = StepPictures::new(Scenario::built_in("broker-dies").unwrap()).unwrap();
     // The caption, the leader, the size of the ISR, and the tenths of a second for which these are shown.
     let mut beats: Vec<((String, u8, usize), u32)> = Vec::new();
     pictures.watch(3, |pictures| {
         let playback = pictures.playback();
-        let Some(caption) = playback.caption() else { return };
         let shown =
             crate::shown::ShownRun::from_playback(playback, partitura_run::Side::Left, true, &Default::default());
+        let line = crate::status_line::StatusLine::from_playback(playback, partitura_run::Side::Left, &shown.symptoms);
+        let Some(caption) = line.filter(|_| playback.run().hold().is_some() || playback.caption().is_some()) else {
+            return;
+        };
         let partition = &shown.view.partitions[0];
-        let state = (caption.text.clone(), partition.leader.unwrap().0, partition.isr.len());
+        let state = (caption.text, partition.leader.unwrap().0, partition.isr.len());
         match beats.last_mut() {
             Some((last, tenths)) if *last == state => *tenths += 1,
             _ => beats.push((state, 1)),
@@ -153,12 +156,14 @@ fn a_failover_has_three_beats() {
     });
     let states = Vec::from_iter(beats.iter().map(|((text, leader, isr), _)| (&**text, *leader, *isr)));
     let expected = [
+        ("The session of broker 3 runs out", 3, 3),
         ("Broker 3 leaves the ISR", 3, 2),
+        ("The controller elects broker 1", 3, 2),
         ("Broker 1 becomes the leader", 1, 2),
         ("Writes resume", 1, 2),
     ];
     assert_eq!(states, expected);
-    assert!(beats.iter().all(|(_, tenths)| *tenths >= 10), "{beats:?}");
+    assert!(beats.iter().all(|(_, tenths)| *tenths >= 9), "{beats:?}");
 }
 
 #[test]

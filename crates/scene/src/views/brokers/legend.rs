@@ -72,7 +72,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         (
             Detail::Buffer,
             vec![Ink::Edge.fill().path(waiting)],
-            "Records that wait in the producers. In a high pile, a square is several records.",
+            "Records that wait in the producers. A high pile has fewer squares than records, so read its number.",
         ),
         (
             Detail::Offices,

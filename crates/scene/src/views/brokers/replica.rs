@@ -166,17 +166,17 @@ impl<'v> Replica<'v> {
     ) -> Rect {
         let view = self.view;
         let focus = sheet.focus;
-        let is_down = ProcessStatus::from(self.broker.process).is_gone();
         let is_acknowledged = |offset| {
             focus
                 .record_in(row.id, self.log, offset)
                 .is_some_and(|record| record.acknowledged)
         };
-        let is_uncommitted = |offset| match is_down {
-            // A dead broker has only the high watermark of its last checkpoint.
-            true => Some(offset) >= row.partition.progress.end && !is_acknowledged(offset),
-            false => offset >= view.high_watermark,
-        };
+        // After a crash, a broker has only the high watermark of its last checkpoint.
+        let known = sheet
+            .run
+            .projections()
+            .known_high_watermark(self.broker.id, view.partition);
+        let is_uncommitted = |offset| offset >= view.high_watermark.max(known);
         let look = |record: &StoredRecord| match record.offset {
             // From `diverges_at` on, the leader does not have the records. An acknowledged one is lost, unless the new
             // leader has acknowledged its retry: then `row.lost` is 0.

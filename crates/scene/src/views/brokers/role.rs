@@ -9,6 +9,8 @@ partitura_format::table! {
     /// sentence.
     pub(super) enum Role: (&'static str, Ink, &'static str) {
         Leader = ("leader", Ink::Text, "leader"),
+        /// The controller has elected the replica, which has yet to learn that.
+        Elected = ("new leader", Ink::Text, "leader, but it does not know that yet"),
         /// The controller considers the replica the leader, but its broker is down, paused, fenced or still starting.
         Absent = ("leader", Ink::Bad, "leader, but it does not answer"),
         /// The replica acts as the leader, but the controller has elected another one.
@@ -43,6 +45,8 @@ impl Role {
             Self::Offline
         } else if replica.is_leader && is_elected {
             Self::Leader
+        } else if is_elected {
+            Self::Elected
         } else if replica.is_leader {
             // The replica still acts as the leader, because it has not learnt of the new election yet.
             Self::Deposed
@@ -59,6 +63,6 @@ impl Role {
 
     /// Whether the controller considers the replica the leader.
     pub(super) fn has_crown(self) -> bool {
-        matches!(self, Self::Leader | Self::Absent)
+        matches!(self, Self::Leader | Self::Elected | Self::Absent)
     }
 }

@@ -93,6 +93,23 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
 }
 
 #[test]
+fn a_replica_keeps_what_it_has_known_to_be_committed() {
+    let uncommitted = |step: usize, at_us, broker: u8| {
+        let picture = picture(&open_step("broker-dies", step, at_us));
+        let log = picture.log(&format!("records-P0-B{broker}"));
+        let looks = log.cells.iter().zip(&log.looks);
+        let uncommitted = looks.filter(|(_, look)| **look == partitura_draw::RecordLook::Uncommitted);
+        Vec::from_iter(uncommitted.map(|((record, _), _)| record.offset.0))
+    };
+    // The new leader commits offset 7, which the dead one cannot know.
+    assert_eq!(
+        [12 * SECOND, 14_640_000].map(|at_us| uncommitted(4, at_us, 3)),
+        [[7], [7]]
+    );
+    assert_eq!(uncommitted(6, 44 * SECOND, 2), uncommitted(6, 34 * SECOND, 2));
+}
+
+#[test]
 fn without_a_coordinator_no_generation_is_shown() {
     let crashes = "@8=crash:b1;@8=crash:b2;@8=crash:b3";
     let mut playback = open(&format!("empty-cluster;rate=20;consumers=2;{crashes}"), 7 * SECOND);
@@ -240,13 +257,21 @@ fn no_records_travel_to_a_broker_that_is_still_starting() {
 }
 
 #[test]
-fn writes_to_a_deposed_leader_have_a_live_route() {
+fn the_producers_line_leads_to_the_deposed_leader_that_it_still_writes_to() {
     let picture = picture(&open_step("network-cut", 2, 17_550_000));
     let producers = picture.hotspot("producers").rect;
     let ribbons = layer(&picture, "ways-P0")
         .chunks(1)
         .filter(|line| x_of(line) < producers.right());
-    assert_eq!(ribbons.count(), 2);
+    let ends = Vec::from_iter(ribbons.map(|line| match &line[0] {
+        Shape::Painted(Outline::Path(path), _) => path.end().unwrap(),
+        other => panic!("{other:?}"),
+    }));
+    let deposed = picture.hotspot("cell-P0-B1").rect;
+    assert!(
+        matches!(ends[..], [end] if (deposed.y..deposed.bottom()).contains(&end.y)),
+        "{ends:?}"
+    );
 }
 
 #[test]

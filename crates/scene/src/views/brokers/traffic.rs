@@ -151,7 +151,8 @@ pub(super) fn draw_messages(sheet: &mut Sheet, routes: &[TrafficRoute], hearts: 
     let latency_on_screen_us = sheet.focus.setup().network.client.latency_us as f64 / sheet.speed;
     if latency_on_screen_us >= SEEN_US {
         shapes.extend(batches(sheet, routes, side));
-    } else {
+    } else if sheet.run.hold().is_none() {
+        // In a hold, the dots of later records would stand still, ahead of those that have waited.
         routes.iter().for_each(|route| stream(sheet, route));
     }
     sheet.layer("messages", shapes);

@@ -80,10 +80,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 
             let edge = match replica.role {
                 // With the detail `Sync`, the ISR has an outline already, so the leader gets only its crown.
-                Role::Leader if !sheet.style.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
+                Role::Leader | Role::Elected if !sheet.style.details.has(Detail::Sync) => Some(Ink::Crown.stroke(2.0)),
                 Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
                 Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
-                Role::Leader | Role::InSync | Role::Fenced | Role::Offline => None,
+                Role::Leader | Role::Elected | Role::InSync | Role::Fenced | Role::Offline => None,
             };
             let mut shapes = vec![Ink::Panel.fill().edged(Ink::Line, 1.0).rect(rect, RADIUS)];
             shapes.extend(edge.map(|paint| paint.rect(rect, RADIUS)));

@@ -1,4 +1,4 @@
-//! The box of each broker: its name, the role of its replica, its session with the wire to the controller, and the crown.
+//! The box of each broker: its name, the role of its replica, and its session with the wire to the controller.
 
 use super::Stack;
 use super::layout::Shelf;
@@ -7,8 +7,7 @@ use crate::sessions::is_cut;
 use crate::views::brokers::broker::{BrokerLook, add_hotspot, role_badges};
 use crate::views::brokers::controller;
 use crate::views::brokers::role::Role;
-use partitura_draw::symbols::{CrownState, crown};
-use partitura_draw::{Course, Ink, PathData, Point, Shape, around};
+use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_lesson::Detail;
 
 const TURN_RADIUS: f64 = 12.0;
@@ -134,58 +133,4 @@ fn draw_cuts(sheet: &mut Sheet, stack: &Stack) {
     if !path.is_empty() {
         sheet.layer("cuts", vec![Ink::Bad.stroke(2.5).path(path)]);
     }
-}
-
-/// Draws the leader's crown. After a leader change it moves, and a faint one stays with the former leader.
-pub(super) fn draw_crowns(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
-    let partition = stack.row.partition;
-    let leader = stack.crowned(sheet)?;
-    let shelf = stack.shelf(leader)?;
-
-    // The crown has a column left of the broker's name. If that is too narrow, it sits on the shelf's corner.
-    let column_width = shelf.name.x - shelf.frame.x;
-    let is_on_the_corner = column_width < sheet.font;
-    let width = if is_on_the_corner {
-        1.45 * sheet.font
-    } else {
-        (0.62 * column_width).min(0.7 * shelf.frame.h)
-    };
-    let centre_on = |shelf: &Shelf| match is_on_the_corner {
-        true => Point::new(shelf.frame.x + 0.1 * width, shelf.frame.y - 0.1 * width),
-        false => Point::new(shelf.frame.x + 0.52 * column_width, shelf.frame.centre().y),
-    };
-
-    let mut shapes = Vec::new();
-    let role = |broker| stack.replica(broker).map(|(replica, _)| replica.role);
-    if let Some(former) = stack.row.former_leader(sheet).filter(|former| *former != leader)
-        && let Some(former_shelf) = stack.shelf(former)
-    {
-        // A deposed leader still believes that it leads.
-        let state = if role(former) == Some(Role::Deposed) {
-            CrownState::Stale
-        } else {
-            CrownState::Former
-        };
-        shapes.push(crown(centre_on(former_shelf), width, state));
-
-        // An arrow shows where the crown came from. It keeps a gap to both crowns, whether it points up or down.
-        let (from, to) = (centre_on(former_shelf), centre_on(shelf));
-        let gap = 0.7 * width.copysign(to.y - from.y);
-        let (start, tip) = (Point::new(from.x, from.y + gap), Point::new(to.x, to.y - gap));
-        let mut arrow = Course::Arc(start, tip, 0.0).path();
-        arrow.add_arrow(start, tip, 0.2 * width);
-        shapes.push(Ink::Crown.stroke(0.08 * width).path(arrow));
-    }
-
-    let is_unresponsive = partition.leader.is_none() || role(leader) == Some(Role::Absent);
-    let state = if is_unresponsive {
-        CrownState::Unresponsive
-    } else {
-        CrownState::Active
-    };
-    let centre = centre_on(shelf);
-    shapes.push(crown(centre, width, state));
-    sheet.layer(format!("crown-P{}", partition.index), shapes);
-    sheet.keep_clear(around(centre, width, width));
-    Some(())
 }

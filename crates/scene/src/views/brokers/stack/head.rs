@@ -1,6 +1,6 @@
 //! The line above the stack: the producers, the partition's name, and the records that it has lost.
 
-use super::Stack;
+use super::{Stack, buffer};
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::SymptomMark;
 use crate::symptom_marks::severity_ink;
@@ -33,6 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
     } else {
         0
     };
+    buffer::draw(sheet, stack, stuck);
     let description = descriptions::of_producers(sheet);
     sheet
         .hotspot(

@@ -33,6 +33,8 @@ struct Spacing {
     /// The distance between two wires to the controller.
     wire: f64,
     card: f64,
+    /// The part of the producers' card that shows their buffer.
+    buffer: f64,
 }
 
 impl Spacing {
@@ -45,6 +47,7 @@ impl Spacing {
         ring: 2.1,
         wire: 0.55,
         card: 6.0,
+        buffer: 7.5,
     };
     const WIDE: Self = Self {
         margin: 1.1,
@@ -55,6 +58,7 @@ impl Spacing {
         ring: 4.2,
         wire: 1.5,
         card: 11.4,
+        buffer: 18.0,
     };
 }
 
@@ -70,6 +74,8 @@ pub(super) struct Shelf<'v> {
 /// The bounds of the stack's parts.
 pub(super) struct Layout<'v> {
     pub(super) producers: ProducerCard,
+    /// The part of that card that shows the records in the producers, if they are drawn.
+    pub(super) buffer: Option<Rect>,
     /// The space between the cards of the producers and the controller.
     pub(super) head: Rect,
     /// The controller's card, if heartbeats are drawn.
@@ -163,7 +169,17 @@ impl<'v> Layout<'v> {
             }
         };
 
-        let producers = ProducerCard::new(sheet, Point::new(margin, top), head_height);
+        let mut producers = ProducerCard::new(sheet, Point::new(margin, top), head_height);
+        let buffer = Rect::new(
+            producers.rect.right(),
+            top + 3.0,
+            spacing.buffer * font,
+            head_height - 6.0,
+        );
+        // Beside the controller, a narrow picture has space for either the buffer or the count of lost records.
+        let has_space = !(sheet.is_narrow() && has_heartbeats && row.lost > 0);
+        let buffer = (details.has(Detail::Buffer) && has_space).then_some(buffer);
+        producers.rect.w += buffer.map_or(0.0, |buffer| buffer.w);
         let controller_width = font * if sheet.is_narrow() { 7.4 } else { 11.0 };
         let controller = Rect::new(card.x - controller_width, top, controller_width, head_height);
         let head_right = if has_heartbeats { controller.x } else { width - margin };
@@ -175,6 +191,7 @@ impl<'v> Layout<'v> {
                 head_height,
             ),
             producers,
+            buffer,
             controller: has_heartbeats.then_some(controller),
             shelves: brokers.into_iter().enumerate().map(shelf).collect(),
             gap,

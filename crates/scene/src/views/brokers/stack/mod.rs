@@ -1,6 +1,8 @@
 //! The replicas of one partition, stacked with their offsets aligned. The producer's ribbon leads to the leader, the
 //! followers fetch from it, and each broker's heartbeats go up to the controller.
 
+mod buffer;
+mod crowns;
 mod frames;
 mod head;
 mod layout;
@@ -17,6 +19,8 @@ use layout::{Layout, Shelf};
 use partitura_draw::Strip;
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::ConsumerView;
+use partitura_run::holds::Hold;
+use partitura_run::projections::milestones::MilestoneKind;
 
 /// Up to this many brokers all get a row, even those without a replica.
 pub(super) const MAX_BROKERS: usize = 4;
@@ -40,6 +44,12 @@ impl Stack<'_> {
 
     fn replica(&self, broker: BrokerId) -> Option<&(Replica<'_>, Strip)> {
         self.replicas.iter().find(|(replica, _)| replica.broker.id == broker)
+    }
+
+    /// The hold that the playback is in, if that shows this milestone of this partition.
+    fn hold(&self, sheet: &Sheet, kind: MilestoneKind) -> Option<Hold> {
+        let hold = sheet.run.hold()?;
+        (hold.partition == self.row.partition.index && hold.milestone.kind == kind).then_some(hold)
     }
 
     /// The broker that has the crown. Without a leader, it stays with the last one.
@@ -108,7 +118,7 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
     let card = routes::card(sheet, &stack);
     let routes = routes::draw(sheet, &stack, card);
     logs::draw(sheet, &stack);
-    frames::draw_crowns(sheet, &stack);
+    crowns::draw(sheet, &stack);
     head::draw(sheet, &stack, is_opened);
     if let Some(consumer) = owner.or(consumers.first()) {
         consumer::draw(sheet, consumer, card);

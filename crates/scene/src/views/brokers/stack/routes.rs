@@ -1,9 +1,10 @@
 //! The lines of the stack: the producer's ribbon to the leader, the followers' fetches, and the line to the consumer.
 
-use super::Stack;
-use crate::drawing::{CaptionStyle, ReaderLine, Sheet, StuckRecords};
+use super::{Stack, buffer};
+use crate::drawing::{CaptionStyle, ReaderLine, Sheet};
 use crate::process::ProcessStatus;
 use crate::views::brokers::traffic::{self, TrafficRoute};
+use partitura_draw::symbols::no_entry_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::FlightKind;
@@ -40,8 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     let layout = &stack.layout;
     // While the partition has no leader, the crown stays with the last one.
     let shown_leader = stack.crowned(sheet);
-    // The producers send to the leader that they know of, which may be a frozen former one.
-    let addressed = frozen_leader(sheet, stack).or(shown_leader);
+    let addressed = addressed_leader(sheet, stack, shown_leader);
     let ribbon_to = |broker: BrokerId| {
         let y = layout.ribbon_y(stack.shelf(broker)?);
         Some(layout.producers.ribbon(layout.trunk_x, y, slot(stack, broker)?))
@@ -65,6 +65,9 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     let width = (RIBBON_SHARE * layout.gap).clamp(MIN_RIBBON, MAX_RIBBON);
     let ribbon = |courses: &[Course]| Ink::Edge.stroke(width).flat().faded(0.5).path(path_along(courses));
     let mut shapes = Vec::from_iter(to_leader.as_deref().map(ribbon));
+    if let Some(courses) = &to_leader {
+        buffer::pour(sheet, stack, courses);
+    }
     let mut arrows = PathData::default();
     if let Some(free_slot) = addressed.and_then(|leader| slot(stack, leader)) {
         sheet.add_arrowhead(&mut arrows, free_slot);
@@ -86,16 +89,18 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, card: Rect) -> Vec<TrafficR
     }));
     sheet.layer(format!("ways-P{}", stack.row.partition.index), shapes);
     sheet.front.push(Ink::Edge.fill().path(arrows));
-    draw_stuck(sheet, stack, addressed);
+    draw_barrier(sheet, stack, addressed);
     draw_unstored(sheet, stack);
     routes
 }
 
-/// Returns the frozen broker that the producers still take for the leader. Its connections stay open, so they wait for it.
-fn frozen_leader(sheet: &Sheet, stack: &Stack) -> Option<BrokerId> {
-    let first = sheet.focus.setup().producers_of(sheet.focus.topic).next()?;
-    let broker = sheet.focus.producer(first)?.known_leader(stack.row.partition.index)?;
-    (ProcessStatus::from(stack.shelf(broker)?.broker.process) == ProcessStatus::Paused).then_some(broker)
+/// Returns the broker that the producers send to: the `leader` once one of them knows it, and until then the one in their
+/// metadata.
+fn addressed_leader(sheet: &Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<BrokerId> {
+    let producers = sheet.focus.setup().producers_of(sheet.focus.topic);
+    let known = producers.filter_map(|number| sheet.focus.producer(number)?.known_leader(stack.row.partition.index));
+    let known = known.filter(|broker| stack.replica(*broker).is_some());
+    known.max_by_key(|broker| Some(*broker) == leader).or(leader)
 }
 
 /// Returns the line from the leader's cursor to the consumer.
@@ -190,38 +195,20 @@ fn draw_unstored(sheet: &mut Sheet, stack: &Stack) -> Option<()> {
     Some(())
 }
 
-/// Draws the records that wait in the producers, on the ribbon to the leader.
-fn draw_stuck(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<()> {
+/// Blocks the ribbon with a no-entry sign while records wait, and the broker that it leads to takes no writes at all.
+fn draw_barrier(sheet: &mut Sheet, stack: &Stack, leader: Option<BrokerId>) -> Option<()> {
     let row = &stack.row;
-    // Records are stuck only while a symptom blocks the writes.
     row.blocking_symptom(sheet)?;
-    let leader = leader?;
-    let shelf = stack.shelf(leader)?;
-    let slot = slot(stack, leader)?;
+    let shelf = stack.shelf(leader?)?;
     let status = ProcessStatus::from_broker(shelf.broker, &sheet.shown.view);
-    // If the log takes no writes at all, a no-entry sign blocks the ribbon.
-    let is_closed = !status.runs() || status == ProcessStatus::CutOff || row.partition.unavailable_since_us.is_some();
-
-    let height = (0.6 * stack.layout.gap).max(8.0);
-    let left = shelf.name.x + sheet.font;
-    let bounds = Rect::new(
-        left,
-        stack.layout.ribbon_y(shelf) - height / 2.0,
-        shelf.frame.right() - left,
-        height,
-    );
-    // The records are drawn only if the picture shows the producers' buffer.
-    let stuck = if sheet.style.details.has(Detail::Buffer) {
-        row.waiting
-    } else {
-        0
-    };
-    let records = StuckRecords {
-        count: stuck,
-        is_closed,
-        ink: Ink::Warn,
-    };
-    let (_, strip) = stack.replica(leader)?;
-    sheet.stuck_records("producers", bounds, strip, slot, records);
+    if !status.runs() || status == ProcessStatus::CutOff || row.partition.unavailable_since_us.is_some() {
+        let centre = Point::new(slot(stack, leader?)?.centre().x, stack.layout.ribbon_y(shelf));
+        let radius = (0.3 * stack.layout.gap).clamp(4.0, 11.0);
+        sheet.layer(
+            format!("barrier-B{}", shelf.broker.id.0),
+            no_entry_symbol(centre, radius).to_vec(),
+        );
+        sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
+    }
     Some(())
 }
