@@ -3,7 +3,7 @@
 //! A hold is a sliver of virtual time that takes a second on the screen. It ends with its event. So the headline and the
 //! counters wait with it, and the trace stays as it is.
 
-use crate::projections::milestones::Milestone;
+use crate::projections::milestones::{Milestone, MilestoneKind};
 use partitura_engine::base::Micros;
 
 /// The virtual time that a hold takes. It is shorter than any message, and long enough to be cut into frames.
@@ -59,7 +59,9 @@ impl Holds {
 
     /// The hold at `now`. Between two of them it is the next one, so that nothing else flashes up.
     pub(crate) fn at(&self, now: Micros) -> Option<Hold> {
-        let next = self.0.iter().find(|hold| now < hold.end_us())?;
+        // The producer learns only a moment later that its records are stored, so its buffer would be seen full again.
+        let lingers = |hold: &Hold| hold.milestone.kind == MilestoneKind::BufferSent && now == hold.end_us();
+        let next = self.0.iter().find(|hold| now < hold.end_us() || lingers(hold))?;
         (self.0[0].start_us <= now).then_some(*next)
     }
 

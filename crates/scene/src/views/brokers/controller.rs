@@ -8,6 +8,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, id_of, path_along, text_at};
 use partitura_engine::observe::BrokerView;
+use partitura_run::projections::milestones::MilestoneKind;
 use std::rc::Rc;
 
 const WIRE_OPACITY: f64 = 0.6;
@@ -105,8 +106,12 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
     let [name, short, shortest] =
         [full_name, short_name, shortest].map(|name| line(name_offset_ems, ink, name).strong());
 
-    // The card is drawn as down while no leaders can be elected.
-    let mut shapes = symbols::card(rect, active.is_none() || !has_majority, None);
+    // The card is drawn as down while no leaders can be elected, and has the colour of the crown while it elects one.
+    let elects = sheet
+        .run
+        .hold()
+        .is_some_and(|hold| hold.milestone.kind == MilestoneKind::LeaderElected);
+    let mut shapes = symbols::card(rect, active.is_none() || !has_majority, elects.then_some(Ink::Crown));
     // Use the longest name that fits.
     shapes.push(Shape::Text(name.or(short.or(shortest, rect.w), rect.w)));
     if has_subtitle {

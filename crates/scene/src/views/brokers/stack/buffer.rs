@@ -20,6 +20,10 @@ const TRAVEL_SHARE: f64 = 0.6;
 /// Draws the records that are stuck in the producers, as many as fit, and their count.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, stuck: u64) {
     let Some(bounds) = stack.layout.buffer else { return };
+    let poured = stack
+        .hold(sheet, MilestoneKind::BufferSent)
+        .map_or(0.0, |hold| hold.progress(sheet.now));
+    let stuck = stuck - (stuck as f64 * (poured / (1.0 - TRAVEL_SHARE)).min(1.0)) as u64;
     let count_width = sheet.font * COUNT_EMS[usize::from(!sheet.is_narrow())];
     let area = Rect {
         w: bounds.w - count_width,

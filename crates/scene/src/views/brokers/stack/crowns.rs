@@ -67,7 +67,7 @@ fn travelling(sheet: &Sheet, stack: &Stack) -> Option<Shape> {
     let shelf = stack.shelf(hold.milestone.to)?;
     let (end, width) = place(sheet, shelf);
     let card = stack.layout.controller?;
-    let start = Point::new(card.centre().x, card.bottom());
+    let start = card.centre();
     let y = stack.layout.ribbon_y(shelf);
     let corners = [start, Point::new(start.x, y), Point::new(end.x, y), end];
     let route = Rc::new(Route::along(&Course::through(&corners, TURN_RADIUS)));
