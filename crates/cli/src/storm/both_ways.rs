@@ -104,6 +104,11 @@ mod tests {
     }
 
     #[test]
+    fn a_heartbeat_comes_between_records_that_take_no_time() {
+        assert_pass(45_200_376..45_200_377);
+    }
+
+    #[test]
     fn long_storms_have_their_faults_after_each_shortcut_is_taken() {
         let before_faults = |seed| {
             let storm = Storm::of_any_length(seed);

@@ -199,6 +199,7 @@ impl ConsumerApp {
             && !self.has_batches()
             && !self.may_hold_up_record(ctx)
             && !self.has_step_after_record(ctx)
+            && !self.consumer().config().heartbeats_between_records
             && ctx.shortcuts.take(Shortcut::WholeRange);
         if is_whole {
             self.state.work.pop_front()
