@@ -49,7 +49,11 @@ test("a mark is found missing if its thing or its label cannot be seen", async (
     '[settings]\nbrokers = 3\npartitions = 2\nconsumers = 1\nrate = 5\nown.keys = ["a"]',
     step('"broker 1", { target = "partition 1", label = "here" }'),
   ];
-  await page.route("**/broker-dies.toml", (route) => route.fulfill({ body: file.join("\n") }));
+  await page.route("**/broker-dies.toml", async (route) => {
+    // The page accepts only the revision that it has asked for.
+    const revision = (await (await route.fetch()).text()).match(/^revision = .*$/m) ?? [];
+    await route.fulfill({ body: [...revision, ...file].join("\n") });
+  });
   await visit(page, "./#v1;scenario=broker-dies");
   expect(await page.evaluate(unseenMarks)).toEqual(["broker 1 is not drawn"]);
   const canvases = page.locator(".drawing-sheet > canvas");
