@@ -37,7 +37,7 @@ enum Position {
     Arrived,
     /// The schedule of a followed record has put it at this distance.
     At(f64),
-    /// It moves from this distance to the end.
+    /// The tile moves from this distance to the end of its route.
     Tween(f64, Tween),
 }
 
