@@ -48,6 +48,8 @@ pub enum Placement {
     Strip(Scale),
     /// The scale of the strip around it. The shapes stand for records that never change, so a drawing only adds to them.
     Band,
+    /// The scale of the strip around it. The shapes are paths of squares, which appear when their travellers have landed.
+    Squares,
 }
 
 /// How far a thing has come on its route.

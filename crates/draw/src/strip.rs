@@ -2,8 +2,10 @@
 //!
 //! A strip is linear, so twice the backlog is twice as long. A short log starts at the left and grows. A long one shows
 //! its newest part. At a small pitch, the cells merge into a band.
+//!
+//! A strip of [`Squares`] has its cursor at a fixed place instead, so its backlog grows to the right.
 
-use crate::{Rect, Scale};
+use crate::{Point, Rect, Scale, Squares, around};
 use std::ops::Range;
 
 /// The width of the sign for older records, as a share of a cell's width, and its limits in pixels.
@@ -19,6 +21,8 @@ const MARGIN: f64 = 100.0;
 const MARGIN_CELLS: f64 = 3.0;
 /// How far the signs on a cell may stick out of the strip, above and below.
 const OVERHANG: f64 = 10.0;
+/// The space for the cursor between two columns of squares.
+const CURSOR_GAP: f64 = 3.0;
 
 /// The horizontal measures of strips that share one scale, in pixels.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -61,7 +65,11 @@ pub struct Strip {
     pub pitch: Pitch,
     /// Whether the log has older records than the strip shows.
     pub has_more: bool,
+    /// The scale of the squares; `None` if the records are cells or a band.
+    pub squares: Option<Squares>,
     offsets: Range<u64>,
+    /// The offset at the start of the squares' axis.
+    cursor: u64,
     /// The x at which the visible records begin.
     left: f64,
     /// The x of the log's end.
@@ -84,10 +92,53 @@ impl Strip {
             rect,
             pitch,
             has_more,
+            squares: None,
+            cursor: offsets.start,
             offsets,
             left,
             end: left + length,
         }
+    }
+
+    /// Lays out the `offsets` of a log as squares in `rect`. The offset `cursor` is `room` pixels left of its right edge,
+    /// and a named record is `cell` pixels wide.
+    pub fn of_squares(rect: Rect, squares: Squares, offsets: Range<u64>, cursor: u64, room: f64, cell: f64) -> Self {
+        let record = squares.record_width();
+        Self {
+            rect,
+            pitch: Pitch { record, cell, room },
+            has_more: false,
+            squares: Some(squares),
+            left: rect.x,
+            end: rect.right() - room + offsets.end.saturating_sub(cursor) as f64 * record,
+            offsets,
+            cursor,
+        }
+    }
+
+    /// Returns the ticks of the axis of the squares, each with the number of records from the cursor to its x.
+    pub fn ticks(&self) -> Vec<(u64, f64)> {
+        const MIN_TICK_WIDTH: f64 = 44.0;
+        let Some(squares) = self.squares else {
+            return Vec::new();
+        };
+        let step = squares.tick(MIN_TICK_WIDTH.max(0.2 * self.pitch.room));
+        let ticks = (0..).map(|index| (index * step, self.x(self.cursor + index * step)));
+        ticks.take_while(|(_, x)| *x < self.rect.right()).collect()
+    }
+
+    /// Returns the bounds of the square that has `offset`, which can be outside the strip.
+    pub fn square(&self, squares: Squares, offset: u64) -> Rect {
+        let column = |offset: u64| (offset / squares.records / squares.per_column) as f64;
+        let level = (offset / squares.records % squares.per_column) as f64;
+        // The column that is being read stands right of the cursor, which needs a gap.
+        let columns = column(offset) - column(self.cursor);
+        let gap = if columns < 0.0 { 0.0 } else { CURSOR_GAP };
+        let centre = Point::new(
+            self.x(self.cursor) - CURSOR_GAP / 2.0 + gap + (columns + 0.5) * squares.pitch,
+            self.rect.centre().y + squares.height() / 2.0 - (level + 0.5) * squares.pitch,
+        );
+        around(centre, squares.side(), squares.side())
     }
 
     /// The x at which the visible records begin.
@@ -105,14 +156,14 @@ impl Strip {
         self.offsets.end
     }
 
-    /// Whether each record has a cell. Otherwise they merge into a band.
+    /// Whether each record has a cell. Otherwise they are squares, or merge into a band.
     pub fn has_cells(&self) -> bool {
-        self.pitch.record >= MIN_CELL_PITCH
+        self.squares.is_none() && self.pitch.record >= MIN_CELL_PITCH
     }
 
     /// Whether the records are narrower than a cell.
     pub fn is_zoomed_out(&self) -> bool {
-        self.pitch.record < self.pitch.cell
+        self.squares.is_some() || self.pitch.record < self.pitch.cell
     }
 
     /// Returns the x of the border in front of `offset`, which can be outside the strip.
@@ -130,9 +181,19 @@ impl Strip {
         self.x(offset).clamp(self.left, self.end)
     }
 
-    /// Returns the bounds of a record of the full size, whose cell begins at `left`.
+    /// Returns the bounds of a record of the full size, or of a column of squares, that begins at `left`.
     pub fn slot(&self, left: f64) -> Rect {
-        self.inside(left, left + self.pitch.cell, self.pitch.cell)
+        let width = self.squares.map_or(self.pitch.cell, |squares| squares.pitch);
+        self.inside(left, left + width, width)
+    }
+
+    /// The bounds that the next record has at the full size.
+    pub fn next_cell(&self) -> Rect {
+        if self.squares.is_some() {
+            self.cell(self.offsets.end)
+        } else {
+            self.slot(self.end)
+        }
     }
 
     /// Returns the bounds of the records between two borders.
@@ -154,13 +215,24 @@ impl Strip {
 
     /// Returns the bounds of the record at `offset` at the full size. One that is out of view docks at the left edge.
     pub fn cell(&self, offset: u64) -> Rect {
+        if let Some(squares) = self.squares {
+            let side = self.pitch.cell;
+            let centre = self.square(squares, offset).centre();
+            let inner = self.rect.inset((side / 2.0).min(self.rect.h / 2.0));
+            let x = centre.x.max(self.rect.x + side / 2.0).min(inner.right());
+            return around(Point::new(x, centre.y.max(inner.y).min(inner.bottom())), side, side);
+        }
         let left = self.x(offset) + (self.pitch.record - self.pitch.cell) / 2.0;
         self.slot(left.min(self.end - self.pitch.cell).max(self.left))
     }
 
     /// The offsets that are drawn, up to `end`. The first of them are left of the visible part.
     pub fn drawn(&self, end: u64) -> Range<u64> {
-        let width = self.end - self.left + MARGIN.max(MARGIN_CELLS * self.pitch.record);
+        let margin = match self.squares {
+            Some(squares) => MARGIN_CELLS * squares.pitch,
+            None => MARGIN.max(MARGIN_CELLS * self.pitch.record),
+        };
+        let width = self.end - self.left + margin;
         let first = self
             .offsets
             .end
@@ -168,13 +240,16 @@ impl Strip {
         first.max(self.offsets.start)..end.min(self.offsets.end)
     }
 
-    /// The number of records for which a stripe of the band stands. It is 1 if the strip has cells.
+    /// The number of records for which a square or a stripe of the band stands. It is 1 if the strip has cells.
     pub fn records_per_stripe(&self) -> u64 {
+        if let Some(squares) = self.squares {
+            return squares.records;
+        }
         ((MIN_STRIPE_WIDTH / self.pitch.record).ceil() as u64).next_power_of_two()
     }
 
-    /// Returns the offset and the bounds of each cell or stripe up to `end`. A stripe shows the first of its records. Its
-    /// borders lie at the same offsets however the strip scrolls.
+    /// Returns the offset and the bounds of each cell, square or stripe up to `end`. Each shows the first of its records.
+    /// Its borders lie at the same offsets however the strip scrolls.
     pub fn records(&self, end: u64) -> impl Iterator<Item = (u64, Rect)> {
         let drawn = self.drawn(end);
         let per_stripe = self.records_per_stripe();
@@ -186,7 +261,10 @@ impl Strip {
         (drawn.start / per_stripe..end_stripe).map(move |stripe| {
             let from = (stripe * per_stripe).max(self.offsets.start);
             let to = ((stripe + 1) * per_stripe).min(drawn.end);
-            (from, self.between(self.x(from), self.x(to)))
+            match self.squares {
+                Some(squares) => (from, self.square(squares, from)),
+                None => (from, self.between(self.x(from), self.x(to))),
+            }
         })
     }
 
@@ -197,6 +275,15 @@ impl Strip {
 
     /// Returns the scale of the records up to `end`. A new cell appears in the free slot, so that is visible, too.
     pub fn scale(&self, end: u64) -> Scale {
+        if let Some(squares) = self.squares {
+            // The squares scroll by whole columns.
+            let columns = self.cursor / squares.records / squares.per_column;
+            return Scale {
+                clip: self.rect,
+                origin: self.x(self.cursor) - columns as f64 * squares.pitch,
+                pitch: squares.pitch,
+            };
+        }
         let right = self.border(end) + if self.has_cells() { self.pitch.record } else { 0.0 };
         Scale {
             clip: Rect::new(

@@ -35,7 +35,8 @@ macro_rules! details {
 }
 
 details! {
-    Offsets = "offsets", "The offsets of the first and the last record of a replica.";
+    Offsets = "offsets", "The offsets of the first and the last record of a replica. In Flow: large tiles with \
+                          offsets, in a lesson that has squares.";
     Lag = "lag", "The lag of each consumer, and when it is gone.";
     Watermark = "watermark", "The high watermark.";
     Epoch = "epoch", "The leader epoch.";

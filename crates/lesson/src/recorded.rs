@@ -39,6 +39,7 @@ impl Scenario {
             summary: Text::default(),
             view: None,
             producer_name: None,
+            lag_axis: None,
             intended: IntendedSymptoms::default(),
             ..self.clone()
         };

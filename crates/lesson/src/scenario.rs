@@ -31,6 +31,8 @@ pub struct Scenario {
     pub view: Option<&'static str>,
     /// The name that the pictures give the producers, such as `shop`.
     pub producer_name: Option<String>,
+    /// The lag up to which the axis of *Flow* reaches. A lesson that has one draws its records as squares.
+    pub lag_axis: Option<u64>,
     /// The symptoms that are expected throughout the lesson, and so are not shown as faults.
     pub intended: IntendedSymptoms,
     /// Steps in order of time.

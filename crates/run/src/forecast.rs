@@ -1,4 +1,4 @@
-//! Finds out how much the logs will have to show in a clip, by playing a clone of the run to the clip's end.
+//! Finds out how much the logs of the replicas will have to show in a clip, by playing a clone of the run to the clip's end.
 
 use crate::Run;
 use partitura_engine::base::{Micros, Offset, grown};
@@ -44,18 +44,6 @@ impl ClipLoad {
             backlog,
             per_s: records.offsets() as f64 * 1e6 / self.viewing_us.max(1) as f64,
         }
-    }
-
-    /// The highest lag and the highest rate among all partitions.
-    pub fn of_topic(&self) -> LogLoad {
-        let loads = self
-            .partitions
-            .iter()
-            .map(|partition| self.of(partition, partition.lag));
-        loads.fold(LogLoad::default(), |most, load| LogLoad {
-            backlog: most.backlog.max(load.backlog),
-            per_s: most.per_s.max(load.per_s),
-        })
     }
 
     /// The load on the replicas of a partition. With `has_consumer`, the group's lag counts as a backlog, too.

@@ -3,17 +3,19 @@
 //! An event that comes too soon after the one before it slows the run down, until the tile has had time to travel.
 
 use crate::Run;
+use crate::holds::HOLD_US;
+use crate::projections::milestones::{Milestone, MilestoneKind, entry_at};
 use crate::projections::traffic::{RecordId, RouteKey};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
-use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The time that a leg takes on the screen, in milliseconds.
+/// The time that a leg takes on the screen, in milliseconds. The way to another topic is the longest.
 const LEG_MS: u64 = 900;
+const FORWARDED_MS: u64 = 1_100;
 /// The share of that time in which the tile travels. It is early, because a frame trails the run.
 const TRAVEL_SHARE: f64 = 0.88;
 /// The longest time between two legs of a record that is closed, and the least that a leg is given if it has a choice.
@@ -25,7 +27,9 @@ const KEPT: usize = 64;
 /// Where a leg leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stop {
-    /// From the producers to the end of this leader's log.
+    /// From the record's key into the hash.
+    Hash,
+    /// From the producers, or from the hash, to the end of this leader's log.
     Log(BrokerId),
     /// From the leader to the end of the log of this follower, which is the first to fetch the record.
     Replica(BrokerId),
@@ -50,11 +54,34 @@ pub struct Leg {
     pub partition: PartitionId,
     pub role: ConsumerRole,
     pub offset: Offset,
-    /// From the virtual time at which the tile leaves to that of the event.
+    /// From the virtual time at which the tile leaves to that at which it stops.
     pub time: Range<Micros>,
+    /// The milestones for which the tile is held at its stop. Without any, it stops at the time of the event.
+    pub held: Vec<Milestone>,
 }
 
 impl Leg {
+    /// Returns the virtual time that the leg takes in a run that plays at `permille` of real time, unless it is short.
+    fn usual_us(&self, permille: u32) -> Micros {
+        let ms = if matches!(self.stop, Stop::Forwarded(_)) {
+            FORWARDED_MS
+        } else {
+            LEG_MS
+        };
+        ms * u64::from(permille.max(1))
+    }
+
+    /// The end of the leg's holds.
+    pub fn held_until_us(&self) -> Micros {
+        self.time.end + HOLD_US * self.held.len() as u64
+    }
+
+    /// Returns the milestone for which the tile is held at `now`.
+    pub fn held_at(&self, now: Micros) -> Option<MilestoneKind> {
+        let index = now.checked_sub(self.time.end)? / HOLD_US;
+        Some(self.held.get(usize::try_from(index).ok()?)?.kind)
+    }
+
     /// Returns the share of the way that lies behind the tile at `now`, from 0 to 1.
     pub fn progress(&self, now: Micros) -> f64 {
         if now >= self.time.end {
@@ -93,40 +120,65 @@ impl Legs {
     /// Drops the legs that have not ended at `now`, because the run's future is looked at again.
     pub(crate) fn forget_future(&mut self, now: Micros) {
         self.found.clear();
-        self.interrupted = Vec::from_iter(self.all.extract_if(.., |leg| leg.time.end > now));
+        self.interrupted = Vec::from_iter(self.all.extract_if(.., |leg| leg.held_until_us() > now));
         self.interrupted.retain(|leg| leg.time.start <= now);
     }
 
     /// Returns how far the run may go in a step from `now` to `target`, which it would take at `permille` of real time. A
     /// short leg slows it down, and it stops where a leg begins or ends.
     pub(crate) fn limit(&self, now: Micros, target: Micros, permille: u32) -> Micros {
-        let usual_us = LEG_MS * u64::from(permille.max(1));
         let limit_of = |leg: &Leg| {
             if now < leg.time.start {
                 return leg.time.start;
             }
-            let step_us = ((target - now) * (leg.time.end - leg.time.start)).div_ceil(usual_us);
+            let step_us = ((target - now) * (leg.time.end - leg.time.start)).div_ceil(leg.usual_us(permille));
             leg.time.end.min(now + step_us)
         };
         let coming = self.all.iter().filter(|leg| leg.time.end > now);
         coming.map(limit_of).fold(target, Micros::min)
     }
 
-    /// Notes the legs that end with `event` of the run `ahead`, and that `is_followed` accepts.
-    pub(crate) fn find(&mut self, event: &Event, ahead: &Run, is_followed: &dyn Fn(&Run, &Leg) -> bool) {
-        let legs = legs_of(event, ahead).into_iter();
-        self.found.extend(legs.filter(|leg| is_followed(ahead, leg)));
+    /// Notes the legs that end with `event` of the run `ahead`, and that `is_followed` accepts. The shown run is at `now`.
+    pub(crate) fn find(&mut self, event: &Event, ahead: &Run, now: Micros, is_followed: &dyn Fn(&Run, &Leg) -> bool) {
+        for mut leg in legs_of(event, ahead) {
+            if !is_followed(ahead, &leg) {
+                continue;
+            }
+            let milestones = Vec::from_iter(ahead.projections().milestones.of_record(leg.record).copied());
+            match leg.stop {
+                Stop::Log(_) => {
+                    let to_hash = leg_to_hash(&leg, &milestones, now);
+                    self.found.extend(to_hash.filter(|leg| is_followed(ahead, leg)));
+                }
+                Stop::Consumer => {
+                    // Where no record can fail, a success is no news.
+                    let can_fail = ahead.focus().group().application.forwards_records();
+                    let is_news = |milestone: &Milestone| match milestone.kind {
+                        MilestoneKind::Failed => true,
+                        MilestoneKind::Processed => can_fail,
+                        _ => false,
+                    };
+                    let result = milestones.into_iter().find(|one| one.at_us == event.at && is_news(one));
+                    leg.held.extend(result);
+                    leg.time.end -= HOLD_US * leg.held.len() as u64;
+                }
+                _ => {}
+            }
+            self.found.push(leg);
+        }
     }
 
     /// Gives a start to the legs that end by `until_us`. Until then, the run plays at `permille` of real time.
     pub(crate) fn schedule(&mut self, now: Micros, permille: u32, until_us: Micros) {
-        let due = self.found.partition_point(|leg| leg.time.end <= until_us);
-        for mut leg in Vec::from_iter(self.found.drain(..due)) {
-            let usual_us = leg.time.end.saturating_sub(LEG_MS * u64::from(permille));
-            leg.time.start = match self.interrupted.iter().position(|earlier| earlier.repeats(&leg)) {
-                Some(index) => self.interrupted.remove(index).time.start,
-                None => leg.time.start.max(usual_us).max(now),
-            };
+        let due = self.found.extract_if(.., |leg| leg.held_until_us() <= until_us);
+        for mut leg in Vec::from_iter(due) {
+            let usual_us = leg.time.end.saturating_sub(leg.usual_us(permille));
+            match self.interrupted.iter().position(|earlier| earlier.repeats(&leg)) {
+                // The end of such a leg depends on when it was found.
+                Some(index) if leg.stop == Stop::Hash => leg.time = self.interrupted.remove(index).time,
+                Some(index) => leg.time.start = self.interrupted.remove(index).time.start,
+                None => leg.time.start = leg.time.start.max(usual_us).max(now),
+            }
             self.add(leg, now);
         }
     }
@@ -143,9 +195,10 @@ impl Legs {
                 *from = Some(last.partition.index);
             }
             // The tile vanishes between two legs, so a very short gap is closed, unless the last leg is over already.
-            let follows_closely = last.time.end >= now && leg.time.start < last.time.end + MAX_GAP_US;
-            if follows_closely || leg.time.start < last.time.end {
-                leg.time.start = last.time.end;
+            let free_us = last.held_until_us();
+            let follows_closely = free_us >= now && leg.time.start < free_us + MAX_GAP_US;
+            if follows_closely || leg.time.start < free_us || last.stop == Stop::Hash {
+                leg.time.start = free_us;
             }
         }
         leg.time.start = leg.time.start.min(leg.time.end);
@@ -156,19 +209,21 @@ impl Legs {
     }
 }
 
-/// Returns the batch at `offset` in the log of `broker`.
-pub(crate) fn entry_at(
-    focus: Focus<'_>,
-    broker: BrokerId,
-    partition: PartitionId,
-    offset: Offset,
-) -> Option<&LogEntry> {
-    focus
-        .world()
-        .replica_at(broker, partition)?
-        .log()
-        .entries_from(offset)
-        .next()
+/// Returns the leg into the hash that comes before the leg `to_log`. `None` for a record without a key, and if there is no
+/// time for it after `now`.
+fn leg_to_hash(to_log: &Leg, milestones: &[Milestone], now: Micros) -> Option<Leg> {
+    let is_of_hash =
+        |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Hashed | MilestoneKind::Partitioned);
+    let held = Vec::from_iter(milestones.iter().filter(is_of_hash).take(2).copied());
+    let held_us = HOLD_US * held.len() as u64;
+    // A record that the user sends is hashed at once, so its tile is held a little later.
+    let end_us = held.first()?.at_us.saturating_sub(held_us).max(now + HOLD_US);
+    (end_us + held_us + HOLD_US <= to_log.time.end).then(|| Leg {
+        stop: Stop::Hash,
+        time: 0..end_us,
+        held,
+        ..to_log.clone()
+    })
 }
 
 /// Returns the legs that end with `event`, each with the earliest time at which it can begin. Only named records have
@@ -197,6 +252,7 @@ fn legs_of(event: &Event, run: &Run) -> Vec<Leg> {
             partition,
             offset,
             time: earliest_us..event.at,
+            held: Vec::new(),
         })
     };
     let of_batch = |broker: BrokerId, partition, base_offset, as_leader: bool| {

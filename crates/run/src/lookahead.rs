@@ -4,9 +4,10 @@
 
 use crate::Run;
 use crate::holds::{Hold, Holds};
-use crate::legs::{Leg, Legs, entry_at};
+use crate::legs::{Leg, Legs};
+use crate::projections::milestones::entry_at;
 use crate::projections::traffic::{RecordId, RouteKey};
-use partitura_engine::base::{BrokerId, EventId, Micros, NodeId};
+use partitura_engine::base::{BrokerId, EventId, Micros, NodeId, Offset};
 use partitura_engine::trace::{Event, Fact};
 
 /// The time on the screen for which the clone is ahead, in milliseconds. It is more than any way takes.
@@ -23,6 +24,7 @@ pub struct Arrival {
     /// The key that the record was partitioned by.
     pub key: RouteKey,
     pub partition: u16,
+    pub offset: Offset,
     pub leader: BrokerId,
     /// Whether the run pauses before it gets there.
     pub is_after_pause: bool,
@@ -42,6 +44,8 @@ pub(crate) struct Pace {
     pub(crate) pause_us: Micros,
     /// The partition whose milestones get holds.
     pub(crate) held_partition: Option<u16>,
+    /// Whether the milestones of a new salt get holds.
+    pub(crate) holds_salt: bool,
 }
 
 struct Ahead {
@@ -136,15 +140,26 @@ impl Run {
         arrivals.retain(|arrival| arrival.at_us > now);
         for event in ahead.run.world().trace().since(ahead.seen) {
             ahead.seen = event.id;
-            legs.find(event, &ahead.run, is_followed);
+            legs.find(event, &ahead.run, now, is_followed);
             add_arrivals(arrivals, event, &ahead.run, pace.pause_us);
         }
         // The screen time of a leg depends on the speed, so schedule only legs that end before a change of speed or a
         // pause.
         legs.schedule(now, pace.permille, pace.steady_until_us.min(pace.pause_us));
         let milestones = &ahead.run.projections().milestones;
-        let holds = |partition| Holds::new(partition, milestones.of_failover(partition), pace.permille);
-        self.lookahead.holds = pace.held_partition.map(holds).unwrap_or_default();
+        let mut holds = Holds::default();
+        if let Some(partition) = pace.held_partition {
+            holds.add_failover(milestones.of_failover(partition), pace.permille);
+        }
+        if pace.holds_salt
+            && let Some(first) = milestones.of_salt().first()
+        {
+            holds.add(milestones.of_salt(), first.at_us);
+        }
+        for leg in legs.all() {
+            holds.add(&leg.held, leg.time.end);
+        }
+        self.lookahead.holds = holds;
         self.lookahead.rate = ahead.run.focus().rate();
         self.lookahead.ahead = Some(ahead);
     }
@@ -165,11 +180,12 @@ fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us:
         // A batch with headers was forwarded by a consumer, as a retry or a dead letter.
         && entry.batch.headers().is_empty()
     {
-        arrivals.extend(entry.records().map(|(_, record)| Arrival {
+        arrivals.extend(entry.records().map(|(offset, record)| Arrival {
             at_us: event.at,
             record: record.id(),
             key: RouteKey::new(record.subject, record.key),
             partition: partition.index,
+            offset,
             leader: BrokerId(broker),
             is_after_pause: event.at > pause_us,
         }));

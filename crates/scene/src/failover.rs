@@ -3,16 +3,23 @@
 
 use partitura_engine::observe::ClusterView;
 use partitura_run::holds::Hold;
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::projections::milestones::{About, MilestoneKind};
 
 /// Changes `view` so that it shows the milestones up to that of `hold`.
 pub(crate) fn show_milestones(view: &mut ClusterView, hold: &Hold) {
-    let failed = hold.milestone.from;
+    let About::Failover {
+        partition,
+        from: failed,
+        ..
+    } = hold.milestone.about
+    else {
+        return;
+    };
     for broker in view.brokers.iter_mut().filter(|broker| broker.id == failed) {
         broker.unfenced = false;
     }
     if hold.milestone.kind >= MilestoneKind::IsrShrunk
-        && let Some(partition) = view.partitions.get_mut(usize::from(hold.partition))
+        && let Some(partition) = view.partitions.get_mut(usize::from(partition))
     {
         partition.isr.retain(|broker| *broker != failed);
     }

@@ -4,7 +4,7 @@
 //! such shapes, one that has stayed where it was is paired first.
 
 use super::numbers::{for_each_number, structure};
-use super::track::{StripTrack, Track, Version};
+use super::track::{Blend, StripTrack, Track, Version};
 use super::{Animation, Transition};
 use crate::{Ink, Layer, Outline, Placement, Point, Scale, Shape, Transit, id_of};
 use std::mem::take;
@@ -27,7 +27,7 @@ struct Context<'d> {
     path: u64,
     group: u64,
     strip: Option<u64>,
-    is_band: bool,
+    blend: Blend,
     transit: Option<&'d Transit>,
 }
 
@@ -150,7 +150,8 @@ impl<'a> Pairing<'a> {
             match &group.placement {
                 Placement::Layout => {}
                 Placement::Route(transit) => context.transit = Some(transit),
-                Placement::Band => context.is_band = true,
+                Placement::Band => context.blend = Blend::Newest,
+                Placement::Squares => context.blend = Blend::Median,
                 Placement::Strip(scale) => {
                     let id = self.add_strip(context.path, *scale);
                     // A strip that has jumped has a new id, so its shapes cross-fade instead of moving.
@@ -176,13 +177,11 @@ impl<'a> Pairing<'a> {
             return;
         }
 
-        // A band is one path with a box for each of many records. It gains boxes as its log grows, and is never
-        // blended. So only its colour identifies it.
-        let structure = if context.is_band {
-            let [fill, _stroke] = shape.inks();
-            id_of(fill.map(Ink::token))
-        } else {
+        // A path with a box for each of many records gains boxes as its log grows. So only its colours identify it.
+        let structure = if context.blend == Blend::Mean {
             structure(&shape)
+        } else {
+            id_of(shape.inks().map(|ink| ink.map(Ink::token)))
         };
         let version = Version {
             shape: Rc::new(shape),
@@ -195,7 +194,7 @@ impl<'a> Pairing<'a> {
             group: context.group,
             class: combined(context.path, structure),
             strip: context.strip,
-            is_band: context.is_band,
+            blend: context.blend,
             versions: vec![Some(Rc::new(version))],
             changed_us: 0,
         });

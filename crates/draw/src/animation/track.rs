@@ -23,6 +23,15 @@ pub(super) struct Version {
     pub(super) transit: Option<Transit>,
 }
 
+/// Which versions of a shape make a frame. Paths that differ in their number of boxes have no mean.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Blend {
+    #[default]
+    Mean,
+    Newest,
+    Median,
+}
+
 /// A shape over time.
 #[derive(Debug, Clone)]
 pub(super) struct Track {
@@ -33,7 +42,7 @@ pub(super) struct Track {
     pub(super) class: u64,
     /// The id of the strip in whose scale the shape lies.
     pub(super) strip: Option<u64>,
-    pub(super) is_band: bool,
+    pub(super) blend: Blend,
     /// The shape in each drawing. A shape that has not changed shares its version with the drawing before.
     pub(super) versions: Vec<Option<Rc<Version>>>,
     /// The time of the last drawing in which the shape has appeared, changed or been missing.
@@ -174,20 +183,26 @@ impl Track {
         let mut shares = Vec::from_iter(weights.iter().enumerate().filter_map(share));
         // The total weight of the drawings that have the shape. It is below 1 while the shape fades in or out.
         let presence: f64 = shares.iter().map(|share| share.weight).sum();
-        if self.is_band {
-            // A band is one path with a box for each of many records. Its versions differ in their number of boxes, so
-            // only the newest is used.
-            shares.drain(..shares.len().saturating_sub(1));
-        }
-        let total: f64 = shares.iter().map(|share| share.weight).sum();
-        shares.iter_mut().for_each(|share| share.weight /= total);
-
         // Texts and colours cannot be averaged. They come from the version at which half of the weight is reached.
         let mut weight_so_far = 0.0;
-        let main = shares.iter().find(|share| {
+        let median = shares.iter().position(|share| {
             weight_so_far += share.weight;
-            weight_so_far >= 0.5
+            weight_so_far >= 0.5 * presence
         })?;
+        let main = match self.blend {
+            Blend::Mean => median,
+            Blend::Newest => {
+                shares.drain(..shares.len() - 1);
+                0
+            }
+            Blend::Median => {
+                shares = vec![shares.swap_remove(median)];
+                0
+            }
+        };
+        let total: f64 = shares.iter().map(|share| share.weight).sum();
+        shares.iter_mut().for_each(|share| share.weight /= total);
+        let main = &shares[main];
         let opacity = opacity(&main.version.shape, presence);
         if opacity <= 0.0 {
             return None;

@@ -54,14 +54,25 @@ pub fn open_lane(rect: Rect, slot: Rect, symptom: Option<Ink>) -> Vec<Shape> {
 
 /// Draws an ellipsis in front of the first cell of `strip`, for the older records that are out of view.
 pub fn more_records(strip: &Strip) -> Shape {
-    let right = strip.left();
-    let pitch = ((right - strip.rect.x) / 3.5).min(6.0);
+    ellipsis(Rect {
+        w: strip.left() - strip.rect.x,
+        ..strip.rect
+    })
+}
+
+/// Covers a `cell` with an ellipsis, for records that are left out between its neighbours.
+pub fn skipped_records(cell: Rect) -> [Shape; 2] {
+    [Ink::Cell.fill().rect(cell, 0.0), ellipsis(cell)]
+}
+
+fn ellipsis(bounds: Rect) -> Shape {
+    let pitch = (bounds.w / 3.5).min(6.0);
+    let Point { x, y } = bounds.centre();
     let mut dots = PathData::default();
-    for dot in 0..3 {
-        let x = right - (0.7 + f64::from(dot)) * pitch;
-        dots.add_lines(&[(x, strip.rect.centre().y), (x + 0.1, strip.rect.centre().y)]);
+    for x in [x - pitch, x, x + pitch] {
+        dots.add_lines(&[(x, y), (x + 0.1, y)]);
     }
-    Ink::Soft.stroke((0.55 * pitch).min(0.5 * strip.rect.h)).path(dots)
+    Ink::Soft.stroke((0.55 * pitch).min(0.5 * bounds.h)).path(dots)
 }
 
 /// Draws a cursor, the position of a reader: a bar across the log in `lane`, at `x`.

@@ -28,7 +28,7 @@ pub use consumer_card::ConsumerCard;
 pub use crown::{CrownState, crown, crown_outline};
 pub use disc::{again_symbol, cross_symbol, no_entry_symbol, tick_symbol};
 pub use dot::dot;
-pub use lane::{commit_mark, cursor, lane, more_records, open_lane, watermark};
+pub use lane::{commit_mark, cursor, lane, more_records, open_lane, skipped_records, watermark};
 pub use lock::{door_key, padlock};
 pub use machines::machines;
 pub use producer::{producer, producers};

@@ -65,6 +65,14 @@ impl RecordLook {
     }
 }
 
+/// How the attempt to process a record has just ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub enum Verdict {
+    Success,
+    Failure,
+}
+
 /// The route of a moving tile.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Travel {
@@ -133,6 +141,10 @@ pub struct Tile {
     pub offset: Option<u64>,
     /// The tile's state.
     pub look: RecordLook,
+    /// The number of the record's failed attempts, each drawn as a small cross.
+    pub failures: usize,
+    /// The end of the present attempt, drawn as a large tick or cross.
+    pub verdict: Option<Verdict>,
     /// Whether the tile is dimmed, because the picture highlights other records.
     pub is_dimmed: bool,
     /// The record's name, if the record is highlighted. An empty name gets no callout.
@@ -159,6 +171,8 @@ impl Tile {
             mark,
             offset: None,
             look: RecordLook::Plain,
+            failures: 0,
+            verdict: None,
             is_dimmed: false,
             title: None,
             timer: None,

@@ -1,6 +1,7 @@
 //! The shapes that draw a tile.
 
-use super::{RecordLook, Tile, outline};
+use super::{RecordLook, Tile, Verdict, outline};
+use crate::symbols::{cross_symbol, tick_symbol};
 use crate::tag_layout::TAG_PADDING;
 use crate::{Ink, PathData, Placement, Point, Rect, Shape, text_at};
 
@@ -140,7 +141,30 @@ impl Tile {
         if !is_small {
             self.badge(&mut shapes);
         }
+        self.attempts(&mut shapes);
         shapes
+    }
+
+    /// Draws the crosses of the failed attempts down the tile's right edge, and the verdict in front of them.
+    fn attempts(&self, shapes: &mut Vec<Shape>) {
+        /// More crosses would reach into the next row.
+        const MAX_CROSSES: usize = 4;
+        let Rect { y, w, h, .. } = self.rect;
+        let radius = (0.2 * w.min(h)).clamp(5.5, 10.0);
+        for index in 0..self.failures.min(MAX_CROSSES) {
+            let centre = Point::new(self.rect.right(), y + (0.8 + 1.9 * index as f64) * radius);
+            let cross = cross_symbol(centre, radius, Ink::Bad);
+            shapes.push(Shape::group(index, Placement::Layout, cross.to_vec()));
+        }
+
+        let radius = (0.45 * w.min(h)).max(13.0);
+        let centre = Point::new(self.rect.right() + 0.2 * radius, self.rect.bottom());
+        let symbol = match self.verdict {
+            Some(Verdict::Success) => tick_symbol(centre, radius),
+            Some(Verdict::Failure) => cross_symbol(centre, radius, Ink::Bad),
+            None => return,
+        };
+        shapes.push(Shape::group("verdict", Placement::Layout, symbol.to_vec()));
     }
 
     /// Draws an icon for the record's state at the tile's corner, because colour alone is not clear enough.

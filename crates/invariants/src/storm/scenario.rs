@@ -22,6 +22,7 @@ impl Storm {
             until_us: self.until_us,
             view: None,
             producer_name: None,
+            lag_axis: None,
             intended: IntendedSymptoms::default(),
             steps: Vec::new(),
             variants: Vec::new(),

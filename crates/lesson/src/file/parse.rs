@@ -18,7 +18,7 @@ use std::sync::Arc;
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 21] = [
+pub(crate) const FIELDS: [&str; 22] = [
     "format",
     "id",
     "revision",
@@ -31,6 +31,7 @@ pub(crate) const FIELDS: [&str; 21] = [
     "until",
     "view",
     "producer_name",
+    "lag_axis",
     "intended",
     "settings",
     "topic",
@@ -112,6 +113,7 @@ fn read(mut root: Table, left_out: Vec<ScenarioError>, errors: &mut ErrorCollect
     let summary = summary.and_then(|summary| glossary.paragraph(&summary, errors));
     let question = root.read_if_there("question", errors, |question| question.line().map(str::to_owned));
     let producer_name = root.read_if_there("producer_name", errors, |name| name.line().map(str::to_owned));
+    let lag_axis = root.read_if_there("lag_axis", errors, |records| records.integer(1..=1_000_000_000));
     let remember = read_remember(&root, &glossary, errors);
     let rests_on = basis::read(&root, &glossary, errors);
     let challenge = challenge::read(&root, &setup, &glossary, errors);
@@ -134,6 +136,7 @@ fn read(mut root: Table, left_out: Vec<ScenarioError>, errors: &mut ErrorCollect
         until_us: until_us?,
         view: view?,
         producer_name: producer_name?,
+        lag_axis: lag_axis?,
         intended: intended?.unwrap_or_default(),
         steps: steps?,
         variants: variants?,

@@ -29,6 +29,9 @@ impl Scenario {
         if let Some(name) = &self.producer_name {
             file["producer_name"] = value(name);
         }
+        if let Some(records) = self.lag_axis {
+            file["lag_axis"] = value(bare(&records.to_string()));
+        }
         if self.intended != IntendedSymptoms::default() {
             file["intended"] = value(self.intended.iter().map(IntendedSymptom::name).collect::<Array>());
         }

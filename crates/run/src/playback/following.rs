@@ -70,6 +70,16 @@ impl Playback {
             .for_each(|(_, run)| run.lookahead = Default::default());
     }
 
+    /// Finds the holds at once if the next drawing depends on them. An open hold shows an event before it happens, and
+    /// that may have been called off. The holds of a new salt begin with its command.
+    pub(super) fn renew_holds(&mut self) {
+        let salt = self.run().projections().milestones.of_salt().first();
+        let is_salting = self.is_playing() && salt.is_some_and(|salt| salt.at_us == self.now());
+        if self.seek.is_none() && (is_salting || self.run().hold().is_some()) {
+            self.play_ahead(&mut || true);
+        }
+    }
+
     /// Plays a copy of each run ahead, to find the records that arrive next and the legs of the highlighted records. A
     /// leg is one part of a record's way. If no record is highlighted, *Flow* follows the legs that have a text.
     pub(super) fn play_ahead(&mut self, may_go_on: &mut dyn FnMut() -> bool) {
@@ -78,15 +88,18 @@ impl Playback {
             _ => return self.reset_lookahead(),
         };
         let changes = [self.next_speed_change(), self.next_skip().map(|skip| skip.start)];
+        // A followed record can slow its run down. In a comparison that would slow both runs, so none is followed.
+        let view = if self.is_comparing() { None } else { self.own_view() };
+        let shows_hash = view == Some(ViewId::Flow) && self.details().is_some_and(|details| details.has(Detail::Hash));
         let pace = Pace {
             permille,
             steady_until_us: changes.into_iter().flatten().min().unwrap_or(Micros::MAX),
             pause_us: self.pause_at.unwrap_or(Micros::MAX),
             held_partition: self.held_partition(),
+            // A reader who drags a slider wants to see its result.
+            holds_salt: shows_hash && self.control_use().is_none(),
         };
 
-        // A followed record can slow its run down. In a comparison that would slow both runs, so none is followed.
-        let view = if self.is_comparing() { None } else { self.own_view() };
         let highlighted = self.highlighted_records();
         let is_followed = |run: &Run, leg: &Leg| {
             let (subject, sequence) = leg.record;
@@ -99,6 +112,7 @@ impl Playback {
                 (Some(ViewId::Flow), Stop::Log(_) | Stop::Forwarded(_) | Stop::Consumer) => {
                     is_highlighted || (highlighted.is_empty() && leg.text.is_some())
                 }
+                (_, Stop::Hash) => shows_hash,
                 (Some(ViewId::Brokers), Stop::Log(_) | Stop::Replica(_)) => is_highlighted,
                 _ => false,
             }

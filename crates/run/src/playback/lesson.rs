@@ -208,7 +208,7 @@ impl Playback {
 
     /// Whether the open clip needs a lookahead that has not ended.
     pub(super) fn lacks_forecast(&self) -> bool {
-        let has_strips = || matches!(self.step_view(), ViewId::Flow | ViewId::Brokers);
+        let has_strips = || self.step_view() == ViewId::Brokers;
         self.plays_clip() && self.step().is_some() && !self.is_clip_over() && self.clip_load().is_none() && has_strips()
     }
 

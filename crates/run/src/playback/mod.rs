@@ -269,6 +269,7 @@ impl Playback {
                 self.search_on(search, seek.to, &mut may_go_on);
             } else if self.advance_to(seek.to, may_go_on) && !is_announcing {
                 self.arrive(seek);
+                self.renew_holds();
             }
             return true;
         }
@@ -342,6 +343,7 @@ impl Playback {
         if self.is_comparing() && self.mode.is_stage() {
             self.enter_workbench();
         }
+        self.renew_holds();
         outcome
     }
 

@@ -1,14 +1,18 @@
-//! Keeps the important events apart, so that thousands of fetches do not displace them, and finds the steps of a failover
-//! among them.
+//! Keeps the important events apart, so that thousands of fetches do not displace them. Also lists the steps of a failover,
+//! of a new salt, and of a named record's way.
 
+use super::traffic::{NamedRecord, RecordId};
 use crate::history::Mark;
 use crate::why::{Labels, executed_command_label};
-use partitura_engine::base::{BrokerId, BrokerIds, Micros, NodeId, ShortMap, TopicId};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{BrokerId, BrokerIds, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use partitura_engine::command::CommandFact;
-use partitura_engine::trace::{Event, Fact, FenceWhy, FieldValue, MarkKind, fill};
+use partitura_engine::log::LogEntry;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{Event, Fact, FenceWhy, FieldValue, MarkKind, Names, fill};
 use std::collections::VecDeque;
 
-/// What happens at a milestone of a failover, in the order in which it does.
+/// What happens at a milestone. Those about the same thing are in the order in which they happen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MilestoneKind {
     /// The controller fences the leader.
@@ -21,31 +25,101 @@ pub enum MilestoneKind {
     ProducerRerouted,
     /// The new leader stores its first records.
     BufferSent,
+    /// A salt turns a key into several.
+    KeySplit,
+    /// The partitioner hashes a record's key, or the salted keys.
+    Hashed,
+    /// The remainder of the hash gives the partition.
+    Partitioned,
+    /// A leader stores a record from a producer.
+    Stored,
+    /// A consumer's attempt at the record fails.
+    Failed,
+    /// A leader stores the record as a retry, as a dead letter, or from a redrive.
+    Forwarded,
+    /// A consumer processes the record.
+    Processed,
 }
 
-/// One step of a partition's failover.
+impl MilestoneKind {
+    /// The milestone's name, such as `Elect`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::SessionExpired => "Timeout",
+            Self::IsrShrunk => "ISR",
+            Self::LeaderElected => "Elect",
+            Self::ProducerRerouted => "Reroute",
+            Self::BufferSent => "Resend",
+            Self::KeySplit => "Salt",
+            Self::Hashed => "Hash",
+            Self::Partitioned => "Partition",
+            Self::Stored => "Write",
+            Self::Failed => "Fail",
+            Self::Forwarded => "Forward",
+            Self::Processed => "Process",
+        }
+    }
+}
+
+/// What a milestone is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub enum About {
+    /// The leader `from` of a partition of the shown topic has failed, and `to` replaces it.
+    Failover {
+        partition: u16,
+        from: BrokerId,
+        to: BrokerId,
+    },
+    /// The producers have begun to add one of this many salts to a key.
+    Salt { salts: u32 },
+    /// A named record, with the topic and the partition that it is in.
+    Record {
+        id: RecordId,
+        topic: TopicId,
+        partition: u16,
+    },
+}
+
+/// One step of a failover, of a new salt, or of a record's way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Milestone {
-    #[allow(missing_docs)] // Plain data.
     pub kind: MilestoneKind,
     /// The time of the event that shows it to have happened. Several milestones can have the same.
     pub at_us: Micros,
-    /// The leader that has failed.
-    pub from: BrokerId,
-    /// The leader that replaces it.
-    pub to: BrokerId,
+    pub about: About,
 }
 
 impl Milestone {
     /// Says what happens, without a full stop.
-    pub fn sentence(&self, ids: &BrokerIds) -> String {
-        let (from, to) = (ids.of(self.from), ids.of(self.to));
+    pub fn sentence(&self, names: &Names) -> String {
+        match self.about {
+            About::Failover { from, to, .. } => self.of_failover(from, to, names.brokers),
+            About::Salt { salts } => match self.kind {
+                MilestoneKind::KeySplit => format!("The salt turns one key into {salts}"),
+                MilestoneKind::Hashed => "Each salted key has its own hash".to_owned(),
+                _ => "Each goes where its remainder leads".to_owned(),
+            },
+            About::Record { topic, partition, .. } => match self.kind {
+                MilestoneKind::Hashed => "The hash turns the key into a number".to_owned(),
+                MilestoneKind::Partitioned => format!("The remainder is {partition}"),
+                MilestoneKind::Stored => format!("P{partition} stores the record"),
+                MilestoneKind::Failed => "The attempt fails".to_owned(),
+                MilestoneKind::Forwarded => format!("The record is written to {}", names.topic(topic)),
+                _ => "The attempt succeeds".to_owned(),
+            },
+        }
+    }
+
+    fn of_failover(&self, from: BrokerId, to: BrokerId, ids: &BrokerIds) -> String {
+        let (from, to) = (ids.of(from), ids.of(to));
         match self.kind {
             MilestoneKind::SessionExpired => format!("The session of broker {from} runs out"),
             MilestoneKind::IsrShrunk => format!("Broker {from} leaves the ISR"),
             MilestoneKind::LeaderElected => format!("The controller elects broker {to}"),
             MilestoneKind::ProducerRerouted => format!("The producer turns to broker {to}"),
-            MilestoneKind::BufferSent => "The producer sends what it has buffered".to_owned(),
+            _ => "The producer sends what it has buffered".to_owned(),
         }
     }
 }
@@ -58,6 +132,10 @@ pub struct Milestones {
     expired: Option<(BrokerId, Micros)>,
     /// The last failover of each partition of the shown topic, as far as it has come.
     failovers: ShortMap<u16, Vec<Milestone>>,
+    /// The steps of the last change of the key rule, if that was a salt.
+    salt: Vec<Milestone>,
+    /// The latest steps of the named records.
+    records: VecDeque<Milestone>,
 }
 
 impl Milestones {
@@ -72,6 +150,81 @@ impl Milestones {
     /// The milestones of the last failover of that partition of the shown topic, in their order.
     pub fn of_failover(&self, partition: u16) -> &[Milestone] {
         self.failovers.get(&partition).map_or(&[], Vec::as_slice)
+    }
+
+    /// The milestones of the salt that the shown topic's keys have been given last, in their order.
+    pub fn of_salt(&self) -> &[Milestone] {
+        &self.salt
+    }
+
+    /// The milestones of a named record, in their order.
+    pub fn of_record(&self, record: RecordId) -> impl Iterator<Item = &Milestone> {
+        let all = self.records.iter();
+        all.filter(move |milestone| matches!(milestone.about, About::Record { id, .. } if id == record))
+    }
+
+    /// Notes a new salt, and what the event does to one of the `named` records.
+    pub(super) fn follow_records(&mut self, event: &Event, focus: Focus, named: &[NamedRecord]) {
+        use MilestoneKind::{Failed, Forwarded, Hashed, KeySplit, Partitioned, Processed, Stored};
+        /// Enough for each named record to pass a few retry topics.
+        const MAX_OF_RECORDS: usize = 128;
+        /// The holds of a salt are over after this time.
+        const SALT_SHOWN_US: Micros = 1_000;
+        let at_us = event.at;
+        // A user who acts while a salt is being shown wants to see the new action.
+        if matches!(event.fact, Fact::Commanded(_)) && self.salt.iter().any(|one| at_us < one.at_us + SALT_SHOWN_US) {
+            self.salt.clear();
+        }
+        if let Fact::Commanded(CommandFact::Key(_)) = event.fact {
+            self.salt.clear();
+            if let KeyRule::Salt {
+                shards: salts @ 2.., ..
+            } = *focus.key_rule()
+            {
+                let about = About::Salt { salts };
+                self.salt
+                    .extend([KeySplit, Hashed, Partitioned].map(|kind| Milestone { kind, at_us, about }));
+            }
+        }
+        let Some(partition) = event.fact.partition().filter(|_| !named.is_empty()) else {
+            return;
+        };
+
+        let mut add = |kind, at_us, id| {
+            if named.iter().any(|record| record.id == id) {
+                if self.records.len() == MAX_OF_RECORDS {
+                    self.records.pop_front();
+                }
+                let (topic, partition) = (partition.topic, partition.index);
+                let about = About::Record { id, topic, partition };
+                self.records.push_back(Milestone { kind, at_us, about });
+            }
+        };
+        match event.fact {
+            Fact::AttemptFailed { subject, sequence, .. } => add(Failed, at_us, (subject, sequence)),
+            Fact::RecordProcessed { subject, sequence, .. } => add(Processed, at_us, (subject, sequence)),
+            Fact::Appended {
+                base_offset,
+                as_leader: true,
+                ..
+            } if let NodeId::Broker(broker) = event.node
+                && let Some(entry) = entry_at(focus, BrokerId(broker), partition, base_offset) =>
+            {
+                for (index, record) in entry.batch.records().iter().enumerate() {
+                    // Only a batch that a consumer has forwarded has headers.
+                    if !entry.batch.headers().is_empty() {
+                        add(Forwarded, at_us, record.id());
+                    } else if Some(partition.topic) == focus.topic_id() {
+                        if record.key.is_some() {
+                            add(Hashed, entry.batch.sent_us(index), record.id());
+                            add(Partitioned, entry.batch.sent_us(index), record.id());
+                        }
+                        add(Stored, at_us, record.id());
+                    }
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Keeps the event if it is a milestone. If `topic` is given, events on the partitions of other topics are ignored.
@@ -99,12 +252,9 @@ impl Milestones {
                 // The controller fences a broker and replaces it as a leader in one step.
                 if let Some((from, _)) = self.expired.filter(|(_, expired_us)| *expired_us == at_us) {
                     let kinds = [SessionExpired, IsrShrunk, LeaderElected];
-                    milestones.extend(kinds.map(|kind| Milestone {
-                        kind,
-                        at_us,
-                        from,
-                        to: leader,
-                    }));
+                    let (partition, to) = (partition.index, leader);
+                    let about = About::Failover { partition, from, to };
+                    milestones.extend(kinds.map(|kind| Milestone { kind, at_us, about }));
                 }
             }
             Fact::Appended {
@@ -114,7 +264,8 @@ impl Milestones {
             } if Some(partition.topic) == topic => {
                 if let Some(milestones) = self.failovers.get_mut(&partition.index)
                     && let Some(&last) = milestones.last()
-                    && (last.kind, event.node) == (LeaderElected, NodeId::from(last.to))
+                    && let About::Failover { to, .. } = last.about
+                    && (last.kind, event.node) == (LeaderElected, NodeId::from(to))
                 {
                     milestones.extend([ProducerRerouted, BufferSent].map(|kind| Milestone { kind, at_us, ..last }));
                 }
@@ -122,6 +273,21 @@ impl Milestones {
             _ => {}
         }
     }
+}
+
+/// Returns the batch at `offset` in the log of `broker`.
+pub(crate) fn entry_at(
+    focus: Focus<'_>,
+    broker: BrokerId,
+    partition: PartitionId,
+    offset: Offset,
+) -> Option<&LogEntry> {
+    focus
+        .world()
+        .replica_at(broker, partition)?
+        .log()
+        .entries_from(offset)
+        .next()
 }
 
 /// Returns whether the fact concerns a partition of `topic`, or no partition at all. Without this filter, the fifty
@@ -179,10 +345,10 @@ fn of_command(command: CommandFact, yours: bool, labels: &Labels) -> (MarkKind, 
 mod tests {
     use super::*;
     use crate::why::command_label;
-    use partitura_engine::base::{Dictionary, PartitionId};
+    use partitura_engine::base::Dictionary;
     use partitura_engine::command::ProcessFault;
     use partitura_engine::sim::Command;
-    use partitura_engine::trace::{Election, Names};
+    use partitura_engine::trace::Election;
 
     const TOPIC: Option<TopicId> = Some(TopicId(1));
 

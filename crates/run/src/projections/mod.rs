@@ -276,6 +276,7 @@ impl Projections {
         if !matches!(event.node, NodeId::Consumer(_)) || focus.is_of_group(event) {
             let is_out_of_order = self.reading.absorb(event);
             self.traffic.absorb(event, focus, topic, is_out_of_order);
+            self.milestones.follow_records(event, focus, self.traffic.named.all());
             if let Some(action) = &mut self.last_action {
                 action.absorb(event, focus);
             }

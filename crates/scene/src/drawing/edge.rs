@@ -1,7 +1,7 @@
 //! An edge between two parts of a picture. It is solid only while records pass, and its width shows their rate.
 
 use super::sheet::Sheet;
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Route, Shape, around, id_of, symbols};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Route, Shape, Squares, Strip, around, id_of, symbols};
 use partitura_engine::base::Micros;
 use partitura_run::lookahead::Arrival;
 use partitura_run::projections::traffic::{RecordId, RouteKey};
@@ -12,13 +12,16 @@ use std::rc::Rc;
 /// The minimum distance between two dots on a thin edge, in pixels.
 const MIN_GAP: f64 = 9.0;
 
-/// The dots on one edge.
-pub(super) struct Stream {
-    id: u64,
-    route: Rc<Route>,
+/// A record on an edge.
+pub(super) struct Dot {
+    /// The id of the edge, and its width.
+    edge: u64,
     width: f64,
-    /// The records, each with the time of its event and its distance from the start of the edge.
-    records: Vec<(Micros, RecordId, f64)>,
+    route: Rc<Route>,
+    /// The time of the record's event.
+    at_us: Micros,
+    record: RecordId,
+    distance: f64,
 }
 
 impl Sheet<'_> {
@@ -44,35 +47,33 @@ impl Sheet<'_> {
     /// Draws the dots of all edges, and drops the same fraction of each if there are too many. The sampling is stable, so
     /// a dot that is kept is also kept in the next drawing.
     pub(super) fn draw_dots(&mut self) {
-        let count: usize = self.streams.iter().map(|stream| stream.records.len()).sum();
+        let count = self.dots.len();
         // `settle` ignores small changes of the count, so that dots do not flicker in and out.
         let kept_share = self.max_dots / self.settle("dots", count as f64, 8.0).max(self.max_dots);
         // Fibonacci hashing, whose top 16 bits give a number from 0 to 1 that is the same in each drawing.
         let unit_hash = |seed: u64| (seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
 
         let mut shapes = take(&mut self.passing);
-        for stream in take(&mut self.streams) {
-            for &(at_us, record, distance) in stream
-                .records
-                .iter()
-                .filter(|(at_us, ..)| unit_hash(*at_us) < kept_share)
-            {
-                let (subject, sequence) = record;
-                // The dots are scattered across a wide edge: `aside` pixels from its middle, in the direction `across`.
-                let aside = (unit_hash(sequence.into()) - 0.5) * (stream.width - 6.0).max(0.0);
-                let across = stream.route.across(distance);
-                let colour = self.shown.palette.colour(subject);
-                let is_dimmed = self.is_dimmed(subject);
-                shapes.push(Route::traveller(
-                    &stream.route,
-                    id_of((stream.id, at_us, record)),
-                    distance,
-                    &|at| {
-                        let centre = Point::new(at.x + aside * across.x, at.y + aside * across.y);
-                        vec![symbols::dot(centre, colour, is_dimmed)]
-                    },
-                ));
+        for dot in take(&mut self.dots) {
+            if unit_hash(dot.at_us) >= kept_share {
+                continue;
             }
+            let (subject, sequence) = dot.record;
+            // The dots are scattered across a wide edge: `aside` pixels from its middle, in the direction `across`.
+            let aside = (unit_hash(sequence.into()) - 0.5) * (dot.width - 6.0).max(0.0);
+            let across = dot.route.across(dot.distance);
+            let colour = self.shown.palette.colour(subject);
+            let draw = |at: Point| {
+                let centre = Point::new(at.x + aside * across.x, at.y + aside * across.y);
+                vec![match self.squares.map(Squares::side) {
+                    Some(side) => Ink::without_letters(colour)
+                        .fill()
+                        .rect(around(centre, side, side), 0.0),
+                    None => symbols::dot(centre, colour, self.is_dimmed(subject)),
+                }]
+            };
+            let id = id_of((dot.edge, dot.at_us, dot.record));
+            shapes.push(Route::traveller(&dot.route, id, dot.distance, &draw));
         }
         self.layer("dots", shapes);
     }
@@ -114,30 +115,54 @@ impl Sheet<'_> {
         let points = courses.iter().flat_map(|course| course.points());
         let route = Route::new(points.chain(slot.map(|(slot, _)| slot.centre())));
         let length = route.length();
-        let now = self.now;
-        let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
-        let distance = |arrival: &Arrival| length * (1.0 - (arrival.at_us - now) as f64 / travel_us);
-        // The newest come first, as `add_stream` expects. A record with a negative distance has not set out yet.
-        let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > now);
-        // A record that is not sent yet can be drawn only if the run already knows its name and its key.
-        let on_edge = coming.filter(|arrival| distance(arrival) >= 0.0 && self.knows(arrival.record, RouteKey::Own));
-        let on_edge = Vec::from_iter(on_edge);
+        let on_edge = self.under_way(arrivals);
         let Some((slot, shows_key)) = slot else {
             let mut placed = on_edge
                 .iter()
-                .map(|arrival| (arrival.at_us, arrival.record, distance(arrival)));
+                .map(|(arrival, progress)| (arrival.at_us, arrival.record, progress * length));
             return self.add_stream(id_of(part), route, width, &mut placed);
         };
 
         let route = Rc::new(route);
-        for arrival in on_edge {
+        for (arrival, progress) in on_edge {
             // A clip ends with all its tiles at rest, so none sets out that would land after the pause. A followed
             // record is drawn separately.
             if !arrival.is_after_pause && !self.is_followed(arrival.record) {
                 // With 0 as the edge, a tile's identity between drawings depends only on its record.
-                self.pass(0, arrival.record, &route, distance(arrival), slot, shows_key);
+                self.pass(0, arrival.record, &route, progress * length, slot, shows_key);
             }
         }
+    }
+
+    /// Draws the `arrivals` as squares that follow `way`, run on above `strip`, and drop into their own places in it.
+    pub(crate) fn arriving_squares(&mut self, way: &[Point], strip: &Strip, arrivals: &[Arrival]) {
+        let (Some(squares), Some(entrance)) = (strip.squares, way.last()) else {
+            return;
+        };
+        for (arrival, progress) in self.under_way(arrivals) {
+            if arrival.offset.0 % squares.records == 0 && !self.is_followed(arrival.record) {
+                let place = strip.square(squares, arrival.offset.0).centre();
+                let route = Route::new(way.iter().copied().chain([Point::new(place.x, entrance.y), place]));
+                self.dots.push(Dot {
+                    edge: 0,
+                    width: 0.0,
+                    distance: progress * route.length(),
+                    route: Rc::new(route),
+                    at_us: arrival.at_us,
+                    record: arrival.record,
+                });
+            }
+        }
+    }
+
+    /// Returns the `arrivals` that have set out, the newest first, each with the share of its way that lies behind it.
+    fn under_way<'a>(&self, arrivals: &'a [Arrival]) -> Vec<(&'a Arrival, f64)> {
+        let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
+        let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > self.now);
+        // A record that is not sent yet can be drawn only if the run already knows its name and its key.
+        let known = coming.filter(|arrival| self.knows(arrival.record, RouteKey::Own));
+        let placed = known.map(|arrival| (arrival, 1.0 - (arrival.at_us - self.now) as f64 / travel_us));
+        placed.filter(|(_, progress)| *progress >= 0.0).collect()
     }
 
     /// Draws a record as a tile of the size of `bounds`, at `distance` along the edge `part`.
@@ -176,11 +201,15 @@ impl Sheet<'_> {
             records.pop_if(|(later_us, ..)| *later_us / slot_us == at_us / slot_us);
             records.push((at_us, record, distance));
         }
-        self.streams.push(Stream {
-            id,
-            route: Rc::new(route),
-            width,
-            records,
-        });
+        let route = Rc::new(route);
+        self.dots
+            .extend(records.into_iter().map(|(at_us, record, distance)| Dot {
+                edge: id,
+                width,
+                route: route.clone(),
+                at_us,
+                record,
+                distance,
+            }));
     }
 }

@@ -2,15 +2,17 @@
 
 use super::Sheet;
 use crate::palette::record_of;
-use partitura_draw::{Point, RecordLook, Rect, Schedule, Tile, TileId, Timing, Travel};
-use partitura_engine::apps::application::ConsumerRole;
+use partitura_draw::{Point, Rect, Schedule, Tile, TileId, Timing, Travel, Verdict, around};
 use partitura_run::legs::{Leg, Stop};
+use partitura_run::projections::milestones::MilestoneKind;
 use partitura_run::projections::traffic::{RecordId, RouteKey};
 
 /// The instance of a followed record's tile.
 const FOLLOWED: u16 = 1 << 11;
 /// The width of the frame around a named tile.
 const FRAME: f64 = 3.5;
+/// The longest side of a tile that is on its way, in multiples of the font size.
+const MAX_SIDE_EMS: f64 = 3.4;
 
 impl<'r> Sheet<'r> {
     /// Whether a record travels on its legs. No other tile and no dot may then stand for it on the way.
@@ -41,12 +43,14 @@ impl<'r> Sheet<'r> {
     /// log in which the leg ends. Once the record is stored there, its tile copies the named tile in its cell, so the
     /// log must be drawn first.
     pub(crate) fn follow(&mut self, leg: &Leg, route: Vec<Point>, goal: Rect, instance: u16, shows_key: bool) {
-        let mut tile = self.keyed_tile(leg.record, FOLLOWED, goal, shows_key);
-        // A record is forwarded to a retry topic or the DLQ because it has failed. A redrive goes to the main topic.
-        if matches!(leg.stop, Stop::Forwarded(_)) && leg.role != ConsumerRole::Main {
-            tile.look = RecordLook::Failed;
-        }
-        if self.now >= leg.time.end {
+        let [w, h] = [goal.w, goal.h].map(|side| side.min(MAX_SIDE_EMS * self.font));
+        let mut tile = self.keyed_tile(leg.record, FOLLOWED, around(goal.centre(), w, h), shows_key);
+        tile.verdict = match leg.held_at(self.now) {
+            Some(MilestoneKind::Failed) => Some(Verdict::Failure),
+            Some(MilestoneKind::Processed) => Some(Verdict::Success),
+            _ => None,
+        };
+        if self.now >= leg.held_until_us() {
             // A record that has reached its consumer needs no tile any more.
             if leg.stop == Stop::Consumer {
                 return;
@@ -63,9 +67,10 @@ impl<'r> Sheet<'r> {
             };
         }
 
-        // A route can run close to the left or the bottom edge of the picture. Keep the tile and its frame inside.
-        let (margin_x, margin_y) = (goal.w / 2.0 + FRAME, goal.h / 2.0 + FRAME);
-        let inside = |point: Point| Point::new(point.x.max(margin_x), point.y.min(self.drawing.size.1 - margin_y));
+        // A route can run close to an edge of the picture. Keep the tile and its frame inside.
+        let (margin_x, margin_y) = (w / 2.0 + FRAME, h / 2.0 + FRAME);
+        let (right, bottom) = (self.drawing.size.0 - margin_x, self.drawing.size.1 - margin_y);
+        let inside = |point: Point| Point::new(point.x.min(right).max(margin_x), point.y.min(bottom));
         tile.travel = Some(Travel {
             route: route.into_iter().map(inside).collect(),
             timing: Timing::Schedule(Schedule {

@@ -6,6 +6,7 @@ use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
 use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile, Travel};
+use partitura_run::projections::milestones::MilestoneKind;
 use std::mem::take;
 use tiny_sort::stable::sort_by;
 
@@ -58,11 +59,17 @@ impl Sheet<'_> {
         let followed = tiles.iter().filter(|tile| age_ms(tile) < 0.0);
         let followed = Vec::from_iter(followed.map(|tile| (record_of(tile), tile.title.clone())));
         let has_retry_topics = !self.focus.group().side_roles().is_empty();
+        let all_milestones = &self.run.projections().milestones;
         let mut seen = Vec::new();
         for tile in tiles {
             let name = (record_of(tile), tile.title.clone());
             if !seen.contains(&name) {
                 seen.push(name);
+                // The crosses of the failed attempts go with the name.
+                let milestones = record_of(tile).into_iter().flat_map(|id| all_milestones.of_record(id));
+                if has_retry_topics && tile.timer.is_none() {
+                    tile.failures = milestones.filter(|one| one.kind == MilestoneKind::Failed).count();
+                }
             } else if has_retry_topics || followed.contains(&name) {
                 // A followed or retried record moves on, and its highlight frame shows where it is now. So its other
                 // tiles lose the frame along with the name.

@@ -2,7 +2,7 @@
 
 use super::film::{Film, SECOND, STAGE_ACTIONS, lesson_steps, story_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
-use partitura_draw::{FrameShape, Ink, Outline, Point, Rect, Segment, Shape};
+use partitura_draw::{FrameShape, Ink, Outline, Point, RecordLook, Rect, Segment, Shape};
 use partitura_lesson::STORY;
 use partitura_run::intent::Intent;
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ fn points(shape: &Shape) -> Vec<Point> {
     }
 }
 
-/// Whether the shape is the stripes of a band, which get more and fewer outside its visible part.
+/// Whether the shape is the stripes of a band or a path of squares, which get more and fewer outside its visible part.
 fn is_band(one: &FrameShape) -> bool {
     let is_box = |segment| matches!(segment, &Segment::Box(_, 0.0));
     one.clip.is_some()
@@ -59,8 +59,6 @@ pub(super) struct Judge {
     before: BTreeMap<u64, FrameShape>,
     /// How far each strip has scrolled in all, by its y.
     scrolled: BTreeMap<i32, f64>,
-    /// The pitch of each strip in the last drawing, and the time of that drawing.
-    pitches: BTreeMap<String, f64>,
     drawn_us: u64,
     /// Whether a backlog must be as long as its lag, which a clip of the story and the stage promise.
     checks_backlog: bool,
@@ -128,7 +126,7 @@ impl Judge {
         (self.before, self.frames) = (now, self.frames + 1);
     }
 
-    /// Describes a partition whose backlog is not as long as its lag, unless its strip is zooming.
+    /// Describes a partition whose squares do not show its lag, or leave its strip.
     fn short_backlog(&mut self, film: &Film) -> Option<String> {
         if std::mem::replace(&mut self.drawn_us, film.drawn_us) == film.drawn_us {
             return None;
@@ -136,10 +134,12 @@ impl Judge {
         let mut fault = None;
         for log in film.drawing.logs.iter().filter(|log| log.id.starts_with("lane-")) {
             let (strip, lag) = (&log.strip, film.drawing.hotspot(&log.id).value?);
-            let is_steady = self.pitches.insert(log.id.clone(), strip.pitch.record) == Some(strip.pitch.record);
-            let length = strip.end() - strip.border(strip.end_offset().saturating_sub(lag));
-            if is_steady && length < 0.9 * lag as f64 * strip.pitch.record {
-                fault = Some(format!("a lag of {lag} in {} is {length:.0} px long", log.id));
+            let Some(squares) = strip.squares else { continue };
+            let unread = log.squares.iter().filter(|(.., look)| *look != RecordLook::Read);
+            let shown = unread.filter(|(_, square, _)| strip.rect.contains(square)).count() as u64;
+            // The square that the cursor is in counts as read.
+            if (shown + 1) * squares.records <= lag {
+                fault = Some(format!("a lag of {lag} in {} has {shown} squares", log.id));
             }
         }
         fault
@@ -255,45 +255,6 @@ fn a_pause_changes_nothing_and_all_motion_ends_within_half_a_second() {
 #[test]
 fn a_clip_moves_smoothly() {
     assert_eq!(faults_of_clip("hot-partition", 1, PHONE_SIZE), None);
-}
-
-#[test]
-fn the_backlog_of_a_clip_has_one_scale_and_fits() {
-    for (lesson, size) in ["hot-partition", "salting"].into_iter().zip(SIZES) {
-        let mut lengths = Vec::new();
-        Film::of_step(lesson, 2, size).play_clip(|film| {
-            let (log, lag) = (
-                film.drawing.log("lane-2"),
-                film.drawing.hotspot("lane-2").value.unwrap(),
-            );
-            let cursor = log.strip.end_offset() - lag;
-            lengths.push((lag as f64, log.strip.end() - log.strip.border(cursor)));
-        });
-        // The zoom comes first.
-        let after_zoom = Vec::from_iter(lengths.into_iter().skip(12).filter(|(lag, _)| *lag > 0.0));
-        let (first_lag, first_length) = after_zoom[0];
-        let is_in_scale = |(lag, length): &(f64, f64)| (length / lag - first_length / first_lag).abs() < 1e-6;
-        assert!(after_zoom.iter().all(is_in_scale), "{lesson}: {after_zoom:.1?}");
-        assert!(
-            after_zoom.iter().any(|(_, length)| *length > 0.2 * size.0),
-            "{lesson}: {after_zoom:.1?}"
-        );
-    }
-}
-
-#[test]
-fn a_lesson_begins_with_named_cells_and_then_zooms_out() {
-    let mut pitches = Vec::new();
-    Film::of_step("hot-partition", 1, PROJECTOR_SIZE).play_clip(|film| {
-        let [cold, hot] = ["lane-0", "lane-2"].map(|id| film.drawing.log(id));
-        assert_eq!(cold.strip.pitch, hot.strip.pitch);
-        pitches.push((hot.strip.pitch.record, hot.cells.len() > 3 && film.drawing.says("B")));
-    });
-    assert!(pitches.iter().any(|(_, has_named_cells)| *has_named_cells));
-    assert!(
-        pitches.is_sorted_by(|a, b| a.0 >= b.0) && pitches[pitches.len() - 1].0 < 0.5 * pitches[0].0,
-        "{pitches:.1?}"
-    );
 }
 
 mod sweep {

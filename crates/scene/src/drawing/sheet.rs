@@ -1,7 +1,7 @@
 //! The builder of a drawing: its inputs, and the methods with which a view adds to it.
 
 use super::captions::Caption;
-use super::edge::Stream;
+use super::edge::Dot;
 use super::{Drawing, DrawingRequest, ViewState};
 use crate::drawing::{Click, Hotspot, StoredRecord};
 use crate::palette::tile_id;
@@ -11,7 +11,7 @@ use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
 use partitura_draw::symbols::Badge;
-use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Tile, Tween, text_at};
+use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Squares, Tile, Tween, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::projections::traffic::RecordId;
@@ -49,6 +49,8 @@ pub(crate) struct Sheet<'r> {
     pub(crate) max_dots: f64,
     /// The speed of a dot, in pixels per second of wall-clock time.
     pub(crate) dot_speed: f64,
+    /// The squares that travel in place of dots, if any.
+    pub(crate) squares: Option<Squares>,
     /// The records that are highlighted or followed, each with its label if that is currently shown.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The highlighted keys. If there are none, no key is dimmed.
@@ -68,7 +70,7 @@ pub(crate) struct Sheet<'r> {
     /// The records in the cells of strips.
     pub(crate) stored_records: Vec<(StoredRecord, Rect)>,
     pub(crate) drawing: Drawing,
-    pub(super) streams: Vec<Stream>,
+    pub(super) dots: Vec<Dot>,
     /// The tiles of the records that are on an edge, and are not followed.
     pub(super) passing: Vec<Shape>,
     pub(crate) state: &'r mut ViewState,
@@ -148,6 +150,7 @@ impl<'r> Sheet<'r> {
             lists_keys: false,
             max_dots: 96.0,
             dot_speed: 110.0,
+            squares: None,
             notes: Vec::new(),
             back: Vec::new(),
             front: Vec::new(),
@@ -164,7 +167,7 @@ impl<'r> Sheet<'r> {
                 size,
                 ..Drawing::default()
             },
-            streams: Vec::new(),
+            dots: Vec::new(),
             passing: Vec::new(),
             state,
         };

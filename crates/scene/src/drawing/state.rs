@@ -64,6 +64,13 @@ impl ViewState {
         *self.value(id_of(part), "first", value)
     }
 
+    /// Returns the highest `value` that `part` has had since the last jump.
+    pub(crate) fn highest(&mut self, part: impl Hash, value: f64) -> f64 {
+        let highest = self.value(id_of(part), "highest", value);
+        *highest = highest.max(value);
+        *highest
+    }
+
     /// Returns the `value` that `part` has had at the start of this half second on the screen.
     pub(super) fn sample(&mut self, part: impl Hash, value: f64) -> f64 {
         const EVERY_MS: f64 = 500.0;
@@ -71,7 +78,7 @@ impl ViewState {
     }
 
     /// Returns the milliseconds on the screen since a drawing has had another `value` for `part`; infinity if none has.
-    pub(super) fn ms_since_change(&mut self, part: impl Hash, value: f64) -> f64 {
+    pub(crate) fn ms_since_change(&mut self, part: impl Hash, value: f64) -> f64 {
         let part = id_of(part);
         let has_changed = std::mem::replace(self.value(part, "last", value), value) != value;
         let played_ms = self.played_ms;

@@ -83,10 +83,12 @@ impl Drawing {
         ungrouped(layers.flat_map(|layer| &layer.shapes))
     }
 
-    /// The centres of the dots that stand for records on their way.
+    /// The centres of the dots and squares that stand for records on their way.
     pub(crate) fn dots(&self) -> Vec<Point> {
         let centre = |shape| match shape {
             Shape::Painted(Outline::Circle(centre, _), _) => Some(centre),
+            // A tile has round corners.
+            Shape::Painted(Outline::Rect(square, 0.0), _) => Some(square.centre()),
             _ => None,
         };
         self.shapes_of("dots").into_iter().filter_map(centre).collect()

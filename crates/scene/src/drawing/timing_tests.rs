@@ -5,11 +5,14 @@ use super::film::{Film, SECOND, STAGE_ACTIONS, lesson_steps, story_steps};
 use super::motion_tests::Judge;
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use crate::palette::record_of;
-use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Tile, id_of, words};
+use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Tile, Verdict, id_of, words};
+use partitura_engine::base::NodeId;
+use partitura_engine::command::ProcessFault;
+use partitura_engine::sim::Command;
 use partitura_run::intent::Intent;
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::preset::Preset;
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::projections::milestones::{About, MilestoneKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -175,7 +178,7 @@ impl Viewing {
         }
 
         for seen in &mut self.legs {
-            if film.drawn_moment >= seen.leg.time.end {
+            if film.drawn_moment >= seen.leg.held_until_us() {
                 seen.reported_us.get_or_insert(film.drawn_us + Animation::TEXT_DELAY_US);
             }
             for one in frame.iter().filter(|one| one.group == seen.group && one.opacity > 0.5) {
@@ -203,16 +206,19 @@ impl Viewing {
             if !LEG_US.contains(&(landed_us - seen.left_us)) {
                 fault(format!("takes {} µs", landed_us - seen.left_us));
             }
+            // A tile that is held rests for at least the usual spacing in each hold.
+            let holds = seen.leg.held.len() as u64;
+            let rest_us = holds * SPACING_US..=holds * SECOND + REPORT_US.end();
             if !reported_us
                 .checked_sub(landed_us)
-                .is_some_and(|us| REPORT_US.contains(&us))
+                .is_some_and(|us| rest_us.contains(&us))
             {
                 fault(format!("lands at {landed_us} µs, and is reported at {reported_us} µs"));
             }
             let last = self.legs[..index]
                 .iter()
                 .rfind(|last| last.leg.record == seen.leg.record);
-            if last.is_some_and(|last| last.leg.time.end == seen.leg.time.start) && seen.boxes.len() > 1 {
+            if last.is_some_and(|last| last.leg.held_until_us() == seen.leg.time.start) && seen.boxes.len() > 1 {
                 fault("does not begin where the last has ended".to_owned());
             }
             if last
@@ -226,6 +232,7 @@ impl Viewing {
 
     fn stops(&self) -> Vec<&'static str> {
         let name = |seen: &Seen| match seen.leg.stop {
+            Stop::Hash => "hash",
             Stop::Log(_) => "log",
             Stop::Replica(_) => "replica",
             Stop::Forwarded(_) => "next log",
@@ -234,13 +241,14 @@ impl Viewing {
         self.legs.iter().map(name).collect()
     }
 
-    /// The time from the last landing to the first frame that has `text`.
+    /// The time from the last landing, and the second of its hold if it has one, to the first frame that has `text`.
     fn report_us(&self, text: &str) -> Option<u64> {
         let appeared_us = self
             .appeared
             .get(text)
             .unwrap_or_else(|| panic!("{:?}", self.appeared.keys()));
-        appeared_us.checked_sub(self.legs.last()?.landed_us?)
+        let last = self.legs.last()?;
+        appeared_us.checked_sub(last.landed_us? + SECOND * last.leg.held.len() as u64)
     }
 }
 
@@ -282,22 +290,17 @@ fn holds(film: &mut Film, is_over: impl Fn(&Film) -> bool) -> Vec<(String, u64)>
         film.wait(SECOND / 50);
         let run = film.playback.run();
         let Some(hold) = run.hold() else { continue };
-        let sentence = hold.milestone.sentence(run.focus().names().brokers);
+        let sentence = hold.milestone.sentence(&run.focus().names());
         match holds.last_mut() {
             Some((last, us)) if *last == sentence => *us += SECOND / 50,
             _ => holds.push((sentence, 0)),
         }
         // The counters wait with the picture.
-        let leader = run.focus().view().partitions[0].leader;
-        let is_elected = hold.milestone.kind > MilestoneKind::LeaderElected;
-        assert_eq!(
-            leader,
-            Some(if is_elected {
-                hold.milestone.to
-            } else {
-                hold.milestone.from
-            })
-        );
+        if let About::Failover { from, to, .. } = hold.milestone.about {
+            let is_elected = hold.milestone.kind > MilestoneKind::LeaderElected;
+            let leader = run.focus().view().partitions[0].leader;
+            assert_eq!(leader, Some(if is_elected { to } else { from }));
+        }
     }
     holds
 }
@@ -327,6 +330,102 @@ fn each_milestone_of_a_failover_is_held_and_the_run_stays_the_same() {
     let run = lesson.playback.run();
     let plain = crate::playing::open_step("broker-dies", 4, run.now());
     assert_eq!(plain.run().world().trace().digest(), run.world().trace().digest());
+}
+
+#[test]
+fn each_decision_about_a_record_or_a_salt_is_held_and_the_run_stays_the_same() {
+    let hash = ["The hash turns the key into a number", "The remainder is 1"];
+    let salt = [
+        "The salt turns one key into 3",
+        "Each salted key has its own hash",
+        "Each goes where its remainder leads",
+    ];
+    for (lesson, step, sentences) in [
+        ("keys-and-partitions", 1, &hash[..]),
+        ("salting", 2, &salt),
+        ("retry-topics", 2, &["The attempt fails"]),
+        ("retry-topics", 3, &["The attempt fails", "The attempt succeeds"]),
+    ] {
+        let mut film = Film::of_step(lesson, step, PHONE_SIZE);
+        film.start_clip();
+        let holds = holds(&mut film, |film| {
+            !film.playback.is_playing() && !film.playback.is_seeking()
+        });
+        assert_eq!(Vec::from_iter(holds.iter().map(|(sentence, _)| sentence)), sentences);
+        assert!(holds.iter().all(|(_, us)| *us >= SPACING_US), "{holds:?}");
+
+        let run = film.playback.run();
+        let plain = crate::playing::open_step(lesson, step, run.now());
+        assert_eq!(plain.run().world().trace().digest(), run.world().trace().digest());
+    }
+}
+
+#[test]
+fn a_failed_record_gets_its_verdicts_and_keeps_its_cross_and_its_name() {
+    let mut seen = Vec::new();
+    Film::of_step("retry-topics", 3, PHONE_SIZE).play_clip(|film| {
+        let named = film.drawing.tiles.iter().find(|tile| tile.callout.is_some());
+        seen.push(named.map(|tile| (tile.failures, tile.verdict)));
+    });
+    seen.dedup();
+    let (failure, success) = (Some(Verdict::Failure), Some(Verdict::Success));
+    let steps = [(0, None), (0, failure), (1, None), (1, success), (1, None)];
+    assert!(seen.ends_with(&steps.map(Some)), "{seen:?}");
+}
+
+#[test]
+fn the_milestones_of_a_record_tell_its_way() {
+    let playback = crate::playing::open_step("retry-topics", 3, 22 * SECOND);
+    let run = playback.run();
+    let mug = (run.focus().dictionary().find_key("mug").unwrap(), 1);
+    let milestones = || run.projections().milestones.of_record(mug);
+    let names = Vec::from_iter(milestones().map(|milestone| milestone.kind.name()));
+    assert_eq!(names, ["Hash", "Partition", "Write", "Fail", "Forward", "Process"]);
+    let sentence = milestones().nth(4).unwrap().sentence(&run.focus().names());
+    assert_eq!(sentence, "The record is written to orders-retry-1");
+}
+
+#[test]
+fn a_hold_ends_if_its_event_is_called_off() {
+    let mut film = Film::of_stage(PHONE_SIZE);
+    film.press(Intent::Try(Preset::PoisonPill));
+    while film.playback.run().hold().is_none() {
+        film.wait(SECOND / 10);
+    }
+    film.press(Intent::TogglePlay);
+    assert!(film.playback.run().hold().is_some(), "a pause keeps it");
+    for number in 1..=3 {
+        let (node, fault) = (NodeId::Consumer(number), ProcessFault::Crash);
+        film.press(Intent::Act(Command::Process { node, fault }));
+    }
+    assert_eq!(film.playback.run().hold(), None);
+}
+
+#[test]
+fn the_next_action_ends_the_holds_of_a_salt() {
+    let mut film = Film::of_stage(PHONE_SIZE);
+    film.press(Intent::Try(Preset::ALL[0]));
+    film.wait(SECOND / 10);
+    film.press(Intent::Try(Preset::Salt));
+    film.wait(SECOND / 10);
+    assert!(film.playback.run().hold().is_some());
+    film.press(Intent::Try(Preset::CrashLeader));
+    assert_eq!(film.playback.run().hold(), None);
+}
+
+#[test]
+fn the_log_of_a_dead_broker_stays_where_it_was() {
+    let mut film = Film::of_stage(PROJECTOR_SIZE);
+    film.press(Intent::Try(Preset::CrashLeader));
+    let mut seen = Vec::new();
+    while film.playback.run().now() < 26 * SECOND {
+        film.wait(SECOND / 10);
+        let log = film.drawing.log("records-P0-B3");
+        seen.push(Vec::from_iter(log.strip.visible_records()));
+    }
+    assert!(film.drawing.log("records-P0-B1").strip.end_offset() > seen[0].last().unwrap().0 + 50);
+    seen.dedup();
+    assert_eq!(seen.len(), 1);
 }
 
 #[test]

@@ -119,6 +119,23 @@ mod tests {
     }
 
     #[test]
+    fn a_hint_never_names_only_one_answer() {
+        for (lesson, step) in story_steps() {
+            let lesson = partitura_lesson::Scenario::built_in(lesson).unwrap();
+            let choices = lesson.steps[step - 1]
+                .ask
+                .iter()
+                .flat_map(partitura_lesson::Ask::choices);
+            assert_ne!(
+                choices.filter(|choice| choice.tap.is_some()).count(),
+                1,
+                "{} {step}",
+                lesson.id
+            );
+        }
+    }
+
+    #[test]
     fn a_tap_is_offered_only_until_the_reader_has_acted() {
         let mut film = Film::of_step("broker-dies", 2, PHONE_SIZE);
         assert_eq!(hint(&film.playback).unwrap(), "Tap broker 3, or press the button");

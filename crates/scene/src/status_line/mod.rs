@@ -10,6 +10,7 @@ use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::Playback;
+use partitura_run::projections::milestones::{About, MilestoneKind};
 use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Run, Side};
 
@@ -53,10 +54,11 @@ impl StatusLine {
         // The special cases come first, in order of priority.
         let run = playback.runs().or_left(side);
         if let Some(hold) = run.hold() {
-            return Some(Self {
-                tone: HeadlineTone::Warn,
-                ..Self::plain(&hold.milestone.sentence(run.focus().names().brokers))
-            });
+            let mut line = Self::plain(&hold.milestone.sentence(&run.focus().names()));
+            if matches!(hold.milestone.about, About::Failover { .. }) || hold.milestone.kind == MilestoneKind::Failed {
+                line.tone = HeadlineTone::Warn;
+            }
+            return Some(line);
         }
         // A step has captions for the events that it `shows`. They apply only while the user has changed nothing.
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {

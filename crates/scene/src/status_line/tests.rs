@@ -87,7 +87,7 @@ fn it_has_the_rates_that_the_picture_has() {
     let playback = crate::playing::open("empty-cluster;rate=220;processing.ms=8;keys=hot:80", 15_000_000);
     let texts = crate::drawing::tests::drawing(&playback, ViewId::Flow, crate::playing::WIDE).texts();
     let rate = |suffix| texts.iter().find_map(|text| text.strip_suffix(suffix)).unwrap();
-    let rates = format!("{} a second, and {}", rate(" a second in"), rate(" a second out"));
+    let rates = format!("{} a second, and {}", rate("/s in"), rate("/s out"));
     assert!(line(&playback).unwrap().text.contains(&rates), "{rates}");
 }
 

@@ -100,6 +100,11 @@ impl Facts<'_> {
                 Some(self.evidence.before.was_salted)
             }
             Command::Key(KeyRule::Subject) => self.hot_key(text),
+            Command::Key(KeyRule::Salt { .. })
+                if let Some(salts) = text.strip_prefix("The salt turns one key into ") =>
+            {
+                Some(salts == self.focus.key_rule().keys_per_subject().to_string())
+            }
             Command::Key(KeyRule::Salt { only, .. }) => self.salt(text, only.first()),
             Command::Consumers(count) => self.consumers(text, *count),
             Command::Group { group, consumers } if group == self.focus.group().name() => {

@@ -76,6 +76,20 @@ impl KeyRule {
         (spread as u64).saturating_mul(u64::from(self.keys_per_subject()))
     }
 
+    /// Returns the keys of `subject` if the rule gives it a random salt, and otherwise none.
+    pub fn salted_keys(&self, subject: &str) -> Vec<String> {
+        let shards = match self {
+            KeyRule::Salt { shards, .. } if self.applies_to(subject) => *shards,
+            _ => 0,
+        };
+        let key = |number| {
+            let mut text = String::new();
+            self.write_key(subject, number, &mut text);
+            text
+        };
+        (0..shards).map(key).collect()
+    }
+
     /// Appends a key to `text`: the unsalted key `subject`, with the salt or second part `number`, counted from 0.
     fn write_key(&self, subject: &str, number: u32, text: &mut String) {
         text.push_str(subject);

@@ -82,8 +82,6 @@ pub struct Routes {
     /// The number of the workload's subjects seen so far.
     known: usize,
     has_many_parts: bool,
-    /// When the rule for the keys last changed, as by a salt.
-    pub rule_changed_us: Micros,
 }
 
 impl Routes {
@@ -163,7 +161,6 @@ impl Routes {
     }
 
     pub(super) fn rule_changed(&mut self, now: Micros) {
-        self.rule_changed_us = now;
         self.load_changed(now);
         for of in &mut self.subjects {
             of.has_stale = true;

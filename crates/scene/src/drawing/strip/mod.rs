@@ -5,6 +5,7 @@
 mod reader;
 mod records;
 mod row;
+mod squares;
 #[cfg(test)]
 pub(super) mod tests;
 mod writer;

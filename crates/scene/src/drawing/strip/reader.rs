@@ -9,6 +9,7 @@ use partitura_engine::base::{GroupIndex, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_run::legs::Stop;
 use partitura_run::projections::system::{Party, RecordFlow};
+use std::ops::Range;
 use std::rc::Rc;
 
 const MAX_TURN_RADIUS: f64 = 36.0;
@@ -17,6 +18,8 @@ const LOOSE_LENGTH: f64 = 36.0;
 /// The time on the screen that the tile of a copy takes, in milliseconds.
 const COPY_MS: f64 = 700.0;
 const MAX_COPY_SIDE: f64 = 30.0;
+/// The side of a followed record at its consumer, in multiples of the font size.
+const CALLING_EMS: Range<f64> = 1.9..3.2;
 
 /// A cursor on a strip, and the line from it to a consumer.
 #[derive(Debug, Clone, PartialEq)]
@@ -141,13 +144,13 @@ impl Sheet<'_> {
     }
 
     /// Draws the followed records that leave the log `partition` along `line`, from their cells in `strip`. A leg is
-    /// one part of such a record's way.
+    /// one part of such a record's way. One that is held for its result goes on to the `service`, if that is drawn.
     pub(crate) fn follow_to_consumer(
         &mut self,
         partition: PartitionId,
         strip: &Strip,
         line: &ReaderLine,
-        shows_key: bool,
+        service: Option<Point>,
     ) {
         for leg in self
             .legs()
@@ -156,9 +159,21 @@ impl Sheet<'_> {
         {
             let cell = strip.cell(leg.offset.0);
             // The line begins at the cursor, which is beside the cell.
-            let route = [cell.centre()].into_iter().chain(line.points().skip(1)).collect();
+            let mut route = Vec::from_iter([cell.centre()].into_iter().chain(line.points().skip(1)));
+            let side = cell
+                .w
+                .min(cell.h)
+                .clamp(CALLING_EMS.start * self.font, CALLING_EMS.end * self.font);
+            let stop = match service {
+                _ if leg.held.is_empty() => line.end(),
+                Some(service) => service,
+                // The tile and its verdict leave the consumer's card in view.
+                None => Point::new(line.end().x - side, line.end().y),
+            };
+            route.retain(|point| point.x <= stop.x);
             // The 0 names the log in which a record lands. It is unused, because this leg ends at a consumer.
-            self.follow(leg, route, around(line.end(), cell.w, cell.h), 0, shows_key);
+            let shows_key = true;
+            self.follow(leg, route, around(stop, side, side), 0, shows_key);
         }
     }
 
@@ -168,7 +183,18 @@ impl Sheet<'_> {
         let part = id_of(("reader", instance, reader));
         let from_us = self.now.saturating_sub(self.crossing_us(&line.courses));
         if !self.follows_each_record {
-            return self.stream(part, &line.courses, width, read.since(from_us));
+            let mut samples = Vec::from_iter(read.since(from_us));
+            // One square travels for all the records that it stands for. The slots are powers of two, so that they stay
+            // the same while the measured rate jitters.
+            if let Some(squares) = self.squares.filter(|squares| squares.records > 1) {
+                let slot_bits = (1e6 * squares.records as f64 / read.per_s(self.now).max(0.1))
+                    .log2()
+                    .round() as u32;
+                samples.reverse();
+                samples.dedup_by_key(|(at_us, _)| *at_us >> slot_bits.min(63));
+                samples.reverse();
+            }
+            return self.stream(part, &line.courses, width, samples.into_iter());
         }
 
         let side = (0.6 * line.lane.h).min(MAX_COPY_SIDE);

@@ -1,7 +1,8 @@
-//! Draws the records of a log in its strip: a tile in each cell, or a band of stripes if the cells would be too narrow.
+//! Draws the records of a log in its strip: a tile in each cell, squares in columns, or a band of stripes.
 
+use super::squares;
 use crate::drawing::Sheet;
-use partitura_draw::symbols::{cross_symbol, empty_slots, more_records, open_lane, tick_symbol};
+use partitura_draw::symbols::{cross_symbol, empty_slots, more_records, open_lane, skipped_records, tick_symbol};
 use partitura_draw::{
     Ink, PathData, Placement, READ_OPACITY, RecordLook, Rect, Shape, Strip, Tile, TileId, Timing, Travel, draw_tiles,
 };
@@ -131,7 +132,7 @@ impl<'a> LogPicture<'a> {
         newest.find_map(|offset| self.record_at(offset))
     }
 
-    fn record_at(&self, strip_offset: Offset) -> Option<StoredRecord> {
+    pub(super) fn record_at(&self, strip_offset: Offset) -> Option<StoredRecord> {
         let record = StoredRecord::at(self.log, (self.own_offset)(strip_offset)?)?;
         Some(StoredRecord { strip_offset, ..record })
     }
@@ -146,19 +147,26 @@ impl Sheet<'_> {
 
         // The background: a lane that ends in a free slot for the next record.
         let slot = picture.next_slot();
-        let mut background = open_lane(strip.rect, slot, picture.symptom);
+        let mut background = match strip.squares {
+            Some(_) => squares::background(strip),
+            None => open_lane(strip.rect, slot, picture.symptom),
+        };
         if strip.has_more && log.records() > 0 {
             background.push(more_records(strip));
         }
         self.layer(id, background);
 
-        // The records: a cell for each or, if the strip is zoomed out too far, a band of coloured stripes.
-        let shapes = if strip.has_cells() {
+        // The records: squares, a cell for each or, if the strip is zoomed out too far, a band of coloured stripes.
+        let shapes = if strip.squares.is_some() {
+            self.squares(picture)
+        } else if strip.has_cells() {
             self.cells(picture)
         } else {
             self.band(picture)
         };
-        let records = Shape::group(0, Placement::Strip(strip.scale(picture.end.0)), shapes);
+        // Squares that are arranged anew cross-fade.
+        let arrangement = strip.squares.map(|squares| (squares.per_column, squares.records));
+        let records = Shape::group(arrangement, Placement::Strip(strip.scale(picture.end.0)), shapes);
         // If all records have scrolled out of view, the last one stays at the left edge, so that the log does not look
         // empty. With `shows_last`, it also keeps a full cell on a band, so that it can be clicked.
         let has_last = picture.is_out_of_view() || (picture.shows_last && !strip.has_cells());
@@ -177,7 +185,7 @@ impl Sheet<'_> {
         self.named_records(picture);
         // Labels should not cover the records.
         self.keep_clear(Rect {
-            w: slot.x - strip.rect.x,
+            w: slot.x - strip.rect.x + strip.squares.map_or(0.0, |squares| 2.0 * squares.pitch),
             ..strip.rect
         });
     }
@@ -241,18 +249,27 @@ impl Sheet<'_> {
         // The records that are out of view come first, and only the newest `MAX_DOCKED` of them stay at the left edge.
         // So that tiles do not overlap, each starts at `free_x` at the earliest.
         let mut free_x = f64::NEG_INFINITY;
+        let mut has_gap = false;
         for &offset in &offsets[out_of_view.saturating_sub(MAX_DOCKED)..] {
             let Some(record) = picture.record_at(offset) else {
                 continue;
             };
             let mut rect = strip.cell(offset.0);
             rect.x = rect.x.max(free_x).min(strip.rect.right() - rect.w);
-            free_x = rect.x + strip.pitch.cell;
+            free_x = rect.x + strip.pitch.cell + if strip.squares.is_some() { 6.0 } else { 0.0 };
             let tile = self.stored_tile(picture, &record, rect);
             if tile.is_named() {
                 self.note_stored(&tile, record);
                 self.add_named(&record, tile);
+                has_gap = !strip.shows(offset.0);
             }
+        }
+        // Without a sign, a docked record would seem to come right before its neighbour.
+        if has_gap && strip.has_cells() && !strip.is_zoomed_out() {
+            let gap = strip
+                .slot(free_x - (strip.pitch.cell - strip.slot(0.0).w) / 2.0)
+                .inset(-1.0);
+            self.layer(format!("{}-gap", picture.id), skipped_records(gap).to_vec());
         }
     }
 

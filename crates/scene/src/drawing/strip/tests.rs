@@ -20,6 +20,7 @@ pub(crate) struct DrawnLog {
     pub(crate) rect: Rect,
     pub(crate) strip: Strip,
     pub(crate) cells: Vec<(StoredRecord, Rect)>,
+    pub(crate) squares: Vec<(StoredRecord, Rect, RecordLook)>,
     /// The state that each cell shows.
     pub(crate) looks: Vec<RecordLook>,
     /// The records of the log that the strip could show, by offset. They are not looked up as the strip does it.
@@ -63,6 +64,7 @@ impl DrawnLog {
             rect: strip.rect,
             strip: strip.clone(),
             cells: Vec::new(),
+            squares: Vec::new(),
             looks: Vec::new(),
             stored: stored.map(|(offset, record)| (offset, record.id())).collect(),
             has_records: all.any(|(offset, _)| offset >= log.start()),

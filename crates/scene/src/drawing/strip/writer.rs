@@ -16,10 +16,9 @@ const MAX_STUCK_SHARE: f64 = 0.45;
 /// The radius of the turns of a trunk.
 const TRUNK_RADIUS: f64 = 14.0;
 
-/// Returns the end of a ribbon: it runs to the right from `start`, and turns down into `slot`. `aside` moves it to the
-/// right of the slot's centre.
-pub(crate) fn turn_into(start: Point, slot: Rect, aside: f64) -> Vec<Course> {
-    let x = slot.centre().x + aside;
+/// Returns the end of a ribbon: it runs to the right from `start`, and turns down into `slot`.
+pub(crate) fn turn_into(start: Point, slot: Rect) -> Vec<Course> {
+    let x = slot.centre().x;
     Course::through(&[start, Point::new(x, start.y), Point::new(x, slot.y)], f64::INFINITY)
 }
 
@@ -27,7 +26,7 @@ pub(crate) fn turn_into(start: Point, slot: Rect, aside: f64) -> Vec<Course> {
 pub(crate) fn ribbon_from(top: Point, y: f64, slot: Rect) -> Vec<Course> {
     let start = Point::new((top.x + TRUNK_RADIUS).min(slot.centre().x - 1.0), y);
     let mut courses = Course::through(&[top, Point::new(top.x, y), start], TRUNK_RADIUS);
-    courses.extend(turn_into(start, slot, 0.0));
+    courses.extend(turn_into(start, slot));
     courses
 }
 
@@ -212,15 +211,23 @@ impl Sheet<'_> {
         // The pile grows to the left from the barrier, which has a no-entry sign if the way is closed.
         let radius = (0.5 * tier.h).clamp(4.0, 11.0);
         let barrier = Point::new(slot.centre().x, tier.centre().y);
-        let front = barrier.x - radius - 2.0;
-        let length =
-            (stuck as f64 * strip.pitch.record.min(MAX_STUCK_PITCH)).min(MAX_STUCK_SHARE * (front - tier.x).max(0.0));
-
-        let pile = Rect::new(front - length, tier.y, length, tier.h);
-        self.keep_clear(Rect {
-            w: length + 2.0 * radius,
-            ..pile
-        });
+        let wanted = stuck as f64 * strip.pitch.record.min(MAX_STUCK_PITCH);
+        // A log of squares ends near the left, so its pile has space only on the right, where the backlog would grow.
+        let pile = if strip.squares.is_some() {
+            let back = barrier.x + radius + 2.0;
+            Rect::new(
+                back,
+                tier.y,
+                wanted.min(MAX_STUCK_SHARE * (tier.right() - back)).max(0.0),
+                tier.h,
+            )
+        } else {
+            let front = barrier.x - radius - 2.0;
+            let length = wanted.min(MAX_STUCK_SHARE * (front - tier.x).max(0.0));
+            Rect::new(front - length, tier.y, length, tier.h)
+        };
+        let taken = pile.union(&Rect::new(barrier.x - radius, tier.y, 2.0 * radius, tier.h));
+        self.keep_clear(taken);
         let mut shapes = striped(pile, ink);
         if is_closed {
             shapes.extend(no_entry_symbol(barrier, radius));
@@ -235,9 +242,10 @@ impl Sheet<'_> {
         let texts = [if self.is_narrow() { short.clone() } else { long }, short];
         let label = |x: f64, text: &str| self.text(x, barrier.y, ink, text).strong();
         // The first variant that covers no other text is drawn. The last two lie at the start of the ribbon.
-        let left_of_pile = texts.iter().map(|text| label(front - length - 6.0, text).end());
-        let mut variants = Vec::from_iter(left_of_pile.filter(|label| label.bounds().x >= tier.x));
-        let right_of_barrier = texts.iter().map(|text| label(barrier.x + radius + 6.0, text));
+        let left_of_pile = texts.iter().map(|text| label(taken.x - 6.0, text).end());
+        let mut variants =
+            Vec::from_iter(left_of_pile.filter(|label| label.bounds().x >= tier.x && pile.x < barrier.x));
+        let right_of_barrier = texts.iter().map(|text| label(taken.right() + 6.0, text));
         variants.extend(right_of_barrier.filter(|label| label.bounds().right() <= tier.right()));
         variants.extend([label(tier.x + 3.0, &texts[1]), label(tier.x + 3.0, &count)]);
         if stuck > 0 {

@@ -113,6 +113,26 @@ impl<'v> Replica<'v> {
         content.strip(rect, pitch)
     }
 
+    /// Returns the `shared` strip of the replicas as it was when this one's broker stopped, so that its records do not
+    /// scroll away as if they were lost.
+    pub(super) fn frozen(&self, sheet: &mut Sheet, shared: Strip) -> Strip {
+        /// The most free cells after the last record, in a picture that has not seen the broker stop.
+        const MAX_FREE: f64 = 2.0;
+        if ProcessStatus::from(self.broker.process).runs() {
+            return shared;
+        }
+        let zoom = sheet
+            .state
+            .first((self.id(), "zoom"), shared.pitch.record / shared.pitch.cell);
+        let record = zoom * shared.pitch.cell;
+        let latest = self.view.log_end.0 + (MAX_FREE / zoom) as u64;
+        let end = sheet
+            .state
+            .first((self.id(), "end"), shared.end_offset().min(latest) as f64) as u64;
+        let offsets = self.view.log_start.0..end.max(self.view.log_end.0);
+        Strip::new(shared.rect, Pitch { record, ..shared.pitch }, offsets)
+    }
+
     pub(super) fn id(&self) -> String {
         format!("P{}-B{}", self.view.partition, self.broker.id.0)
     }

@@ -48,7 +48,7 @@ impl TrafficRoute {
         let (kind, to) = match leg.stop {
             Stop::Log(leader) => (FlightKind::Produce, leader),
             Stop::Replica(follower) => (FlightKind::Replicate, follower),
-            Stop::Forwarded(_) | Stop::Consumer => return false,
+            Stop::Hash | Stop::Forwarded(_) | Stop::Consumer => return false,
         };
         (self.partition, self.kind, self.to) == (leg.partition.index, kind, to.into())
     }

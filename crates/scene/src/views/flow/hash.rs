@@ -12,7 +12,9 @@ use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_format::{grouped, shortened, time_up};
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::projections::traffic::NamedRecord;
+use partitura_run::legs::{Leg, Stop};
+use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::projections::traffic::{NamedRecord, Routes};
 
 const MIN_LETTERS: usize = 5;
 const MAX_LETTERS: usize = 20;
@@ -85,7 +87,14 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     let mut chains = Vec::new();
     for (id, key) in keys {
         let colour = id.map_or(Colour::NONE, |id| palette.colour(id));
-        chains.extend(classes.iter().filter_map(|class| chain(flow, class, key, colour)));
+        let [shows_hash, shows_remainder] = id.map_or([true, true], |id| revealed(sheet, id));
+        for mut chain in classes.iter().filter_map(|class| chain(flow, class, key, colour)) {
+            if !shows_remainder {
+                chain.steps.truncate(usize::from(shows_hash));
+                "?".clone_into(&mut chain.partition);
+            }
+            chains.push(chain);
+        }
     }
 
     // Without a hash, show the rule that picks the partition instead. An empty chain keeps its line free.
@@ -156,6 +165,14 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     if keys.iter().any(|key| *key != subject) {
         keys.retain(|key| *key != subject);
     }
+    // The measured routes lag behind a new salt.
+    let rule = sheet.focus.key_rule();
+    if rule.keys_per_subject() <= Routes::PARTS {
+        let salted = rule.salted_keys(sheet.shown.palette.text(subject));
+        if !salted.is_empty() {
+            keys = Vec::from_iter(salted.iter().filter_map(|key| sheet.focus.dictionary().find_key(key)));
+        }
+    }
     // A subject that has no traffic yet shows its plain key.
     if routes_of_subject().count() == 0 {
         keys.push(subject);
@@ -174,6 +191,33 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     Vec::from_iter(keys.get(turn % keys.len().max(1)).copied())
 }
 
+/// Returns the hash of `key` as a text, or `None` if the partitioner does not hash keys.
+pub(super) fn digits(class: &PartitionerClass, key: &str) -> Option<String> {
+    let rule = class.by_key().hash()?;
+    Some(match rule.algorithm {
+        // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
+        Algorithm::Sha1 => "160 bits".to_owned(),
+        algorithm => grouped(rule.sign.of(algorithm.hash(class.part_of(key).as_bytes())).into()),
+    })
+}
+
+/// Returns whether the hash of `subject` is shown, and whether its remainder is. While one of its records is on its way
+/// into the hash, they appear only in its holds.
+pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> [bool; 2] {
+    let is_coming = |leg: &&Leg| leg.stop == Stop::Hash && leg.record.0 == subject && sheet.now < leg.held_until_us();
+    match sheet
+        .run
+        .legs()
+        .iter()
+        .find(is_coming)
+        .map(|leg| leg.held_at(sheet.now))
+    {
+        Some(None) => [false, false],
+        Some(Some(MilestoneKind::Hashed)) => [true, false],
+        _ => [true, true],
+    }
+}
+
 /// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys.
 fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Option<HashChain> {
     let partitions = flow.view.routing.partitions;
@@ -184,11 +228,7 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
     let part = class.part_of(key).as_bytes();
     let partition = rule.partition(part, partitions.into())?;
 
-    // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
-    let hash = match rule.algorithm {
-        Algorithm::Sha1 => "160 bits".to_owned(),
-        algorithm => grouped(rule.sign.of(algorithm.hash(part)).into()),
-    };
+    let hash = digits(class, key)?;
     let named_hash = format!("{}: {hash}", rule.algorithm.name());
     let modulo = format!("mod {partitions}");
     // The producers hash modulo the partition count that they know, which can be out of date.

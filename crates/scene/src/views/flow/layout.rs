@@ -1,23 +1,27 @@
-//! The positions of the picture's columns and rows. They depend on counts and on the size, and not on measured rates,
+//! The positions of the picture's columns and rows. They depend on counts and on the size, and not on the load,
 //! so they stand still while a run plays.
 
 use super::output::Output;
-use super::partitions::{ChosenRow, choose_rows};
+use super::partitions::choose_rows;
+use super::retries::SideTopic;
+use super::scale::{self, Scale};
 use super::{Flow, hash, sources};
 use crate::drawing::{ProducerCard, RowBounds, Sheet};
 use partitura_draw::{Point, Rect};
+use partitura_engine::apps::workload::KeyRule;
 
 /// The most height that a row takes.
 const MAX_PITCH: f64 = 300.0;
-/// The height of a row, in multiples of the font size, below which the rows that matter take space from the others.
+/// The height from which a row has space for all its parts, in multiples of the font size.
 const COMFORTABLE_EMS: f64 = 4.0;
-// The heights of rows, as multiples of the height of a plain one.
-const LAGGING_WEIGHT: f64 = 2.8;
-const TIGHT_WEIGHT: f64 = 2.0;
-const OVERVIEW_WEIGHT: f64 = 1.6;
-/// The height of a strip whose tiles have one line or two, in multiples of the font size.
-const ONE_LINE_EMS: f64 = 1.7;
+/// The height of the overview, as a multiple of that of a row.
+const OVERVIEW_ROWS: f64 = 1.6;
+/// The height of a strip whose tiles have two lines, in multiples of the font size.
 const TWO_LINES_EMS: f64 = 3.1;
+/// The width of the hash if it has the digits of each key, in multiples of the font size.
+const DIGITS_EMS: f64 = 9.2;
+/// The least width of a picture whose hash has them.
+const WIDTH_FOR_DIGITS: f64 = 860.0;
 /// The share of a row's free space that lies above its strip, if the ribbons of the keys run there.
 const SHARE_ABOVE: f64 = 0.68;
 /// The distance between two keys if there is space, in multiples of the font size.
@@ -38,7 +42,7 @@ struct Spacing {
     gate: f64,
     /// From the hash to the names of the partitions, where the ribbons scatter.
     fan_share: f64,
-    /// The width of all ribbons that hang from the producers' card.
+    /// The space for the line that hangs from the producers' card.
     trunk: f64,
     /// From the strips to the consumers.
     lines_share: f64,
@@ -52,10 +56,10 @@ impl Spacing {
     const NARROW: Self = Self {
         margin: 4.0,
         max_keys_share: 0.18,
-        split_share: 0.08,
-        gate: 14.0,
-        fan_share: 0.065,
-        trunk: 10.0,
+        split_share: 0.04,
+        gate: 20.0,
+        fan_share: 0.06,
+        trunk: 8.0,
         lines_share: 0.03,
         card_ems: 6.0,
         card_beside_output_ems: 3.2,
@@ -64,10 +68,10 @@ impl Spacing {
     const WIDE: Self = Self {
         margin: 16.0,
         max_keys_share: 0.14,
-        split_share: 0.105,
-        gate: 24.0,
-        fan_share: 0.095,
-        trunk: 24.0,
+        split_share: 0.065,
+        gate: 30.0,
+        fan_share: 0.07,
+        trunk: 16.0,
         lines_share: 0.04,
         card_ems: 11.4,
         card_beside_output_ems: 11.2,
@@ -78,7 +82,7 @@ impl Spacing {
 /// The optional parts of the picture.
 pub(super) struct Parts {
     pub(super) has_output: bool,
-    pub(super) side_topics: usize,
+    pub(super) has_squares: bool,
     /// The width that the names of the side topics need.
     pub(super) side_names_width: f64,
     pub(super) hash_lines: usize,
@@ -93,6 +97,11 @@ pub(super) struct Layout {
     /// The names of the keys, or the ribbons that hang from the producers' card.
     pub(super) keys: Rect,
     pub(super) gate: Rect,
+    /// Whether the gate is wide enough for the digits of a hash.
+    pub(super) has_digits: bool,
+    /// The line of the axis, above the rows. It has no height unless there are squares.
+    pub(super) axis: Rect,
+    pub(super) scale: Option<Scale>,
     /// The names of the partitions.
     pub(super) names: Rect,
     pub(super) strips: Rect,
@@ -111,7 +120,7 @@ pub(super) struct Layout {
 
 impl Layout {
     /// Lays out the picture, and makes the sheet higher if the rows need that.
-    pub(super) fn new(sheet: &mut Sheet, flow: &Flow, parts: &Parts) -> Self {
+    pub(super) fn new(sheet: &mut Sheet, flow: &Flow, parts: &Parts, side_topics: &[SideTopic]) -> Self {
         let spacing = if sheet.is_narrow() {
             Spacing::NARROW
         } else {
@@ -121,7 +130,7 @@ impl Layout {
         let margin = spacing.margin.min((0.015 * height).floor());
         let hash_height = parts.hash_lines as f64 * hash::line_height(sheet);
         // Side topics are the retry topics and the DLQ. Their rows are below those of the partitions.
-        let all_rows = flow.view.partitions.len() + parts.side_topics;
+        let all_rows = flow.view.partitions.len() + side_topics.len();
         // The top line has only the headings if keys are drawn, and otherwise also the producers' card.
         let head_height = if flow.has_keys {
             sheet.font + 3.0
@@ -130,10 +139,12 @@ impl Layout {
             ProducerCard::height(sheet.font, has_tall_card)
         };
 
+        let axis_height = if parts.has_squares { sheet.font + 1.0 } else { 0.0 };
+
         // The picture grows if not even the lowest rows fit.
-        let around_rows = 2.0 * margin + head_height + hash_height;
+        let around_rows = 2.0 * margin + head_height + axis_height + hash_height;
         let min_side_pitch = 2.0 * sheet.font;
-        let sides_height = parts.side_topics as f64 * min_side_pitch;
+        let sides_height = side_topics.len() as f64 * min_side_pitch;
         // There is always space for three rows of partitions.
         let min_height = flow.view.partitions.len().min(3) as f64 * min_pitch(sheet) + sides_height;
         let rows_height = (height - around_rows).max(min_height);
@@ -142,52 +153,82 @@ impl Layout {
         // Partitions that get no row of their own share an overview row. A pitch is the height of one row.
         let chosen = choose_rows(sheet, flow, rows_height - sides_height);
         let has_overview = chosen.len() < flow.view.partitions.len();
-        let pitches = pitches(sheet, &chosen, has_overview, parts.side_topics, rows_height);
-        let top = margin + UNUSED_SHARE_ABOVE * (rows_height - pitches.iter().sum::<f64>());
+        let main_rows = chosen.len() as f64 + if has_overview { OVERVIEW_ROWS } else { 0.0 };
+        let all_rows = main_rows + side_topics.len() as f64;
+        // A side topic has two lines of text, which low rows of partitions leave it space for.
+        let side_pitch = (rows_height / all_rows).clamp(min_side_pitch, MAX_PITCH);
+        let sides_height = side_pitch * side_topics.len() as f64;
+        let pitch = ((rows_height - sides_height) / main_rows).min(MAX_PITCH);
+        let top = margin + UNUSED_SHARE_ABOVE * (rows_height - sides_height - pitch * main_rows);
         let head = Rect::new(0.0, top, width, head_height);
-        let main_rows = chosen.len() + usize::from(has_overview);
-        let main_height = pitches[..main_rows].iter().sum();
+        let axis = Rect::new(0.0, head.bottom(), width, axis_height);
 
-        let mut layout = Self::columns(sheet, flow, parts, &spacing, head, main_height);
+        let rail = if side_topics.is_empty() { 0.0 } else { spacing.rail };
+        let area = Rect::new(0.0, axis.bottom(), width, pitch * main_rows);
+        let mut layout = Self::columns(sheet, flow, parts, &spacing, head, area, rail);
+        layout.axis = axis;
         // The output column also reaches down beside the side topics.
-        layout.output.h += pitches[main_rows..].iter().sum::<f64>();
+        layout.output.h += sides_height;
         layout.hash = Rect::new(
             spacing.margin,
-            margin + head_height + rows_height,
+            margin + head_height + axis_height + rows_height,
             width - 2.0 * spacing.margin,
             hash_height,
         );
 
         // From top to bottom: the chosen partitions, the overview of the others, and the side topics.
-        let mut y = top + head_height;
-        for (index, pitch) in pitches.into_iter().enumerate() {
-            let bounds = Rect {
-                y,
-                h: pitch,
-                ..layout.strips
-            };
-            if let Some(row) = chosen.get(index) {
-                layout
-                    .rows
-                    .push((row.partition, row_bounds(sheet, flow, row, &chosen, bounds)));
-            } else if index < main_rows {
-                layout.overview = Some(RowBounds::filled(bounds));
-            } else {
-                layout.side_rows.push(RowBounds::new(bounds));
-            }
-            y += pitch;
+        let mut row = Rect {
+            h: pitch,
+            ..layout.strips
+        };
+        if parts.has_squares {
+            layout.scale = Some(Scale::new(sheet, flow, side_topics, row));
+        }
+        for partition in chosen {
+            layout.rows.push((partition, layout.row_bounds(sheet, flow, row)));
+            row.y += pitch;
+        }
+        if has_overview {
+            row.h = OVERVIEW_ROWS * pitch;
+            layout.overview = Some(RowBounds::filled(row));
+            row.y += row.h;
+        }
+        row.h = side_pitch;
+        for _ in side_topics {
+            layout.side_rows.push(RowBounds::new(row));
+            row.y += side_pitch;
         }
         layout
     }
 
-    /// Lays out the columns below `head`, from both edges inwards. The strips get the rest.
-    fn columns(sheet: &Sheet, flow: &Flow, parts: &Parts, spacing: &Spacing, head: Rect, height: f64) -> Self {
-        let (width, _) = sheet.size;
-        let font = sheet.font;
-        let column = |left: f64, right: f64| Rect::new(left, head.bottom(), right - left, height);
+    /// Places the strip of a partition in its `row`.
+    fn row_bounds(&self, sheet: &Sheet, flow: &Flow, row: Rect) -> RowBounds {
+        if let Some(scale) = self.scale {
+            RowBounds::with_strip(row, scale.squares.height() + scale::PADDING, 0.55)
+        } else if flow.has_keys {
+            // The ribbons of the keys get the space that a thin line to the consumer does not need.
+            let height = RowBounds::strip_height(row.h).min(TWO_LINES_EMS * sheet.font);
+            RowBounds::with_strip(row, height, SHARE_ABOVE)
+        } else {
+            RowBounds::new(row)
+        }
+    }
 
-        // The rail, right of the consumers, takes failed records down to the retry topics and the DLQ.
-        let rail = if parts.side_topics == 0 { 0.0 } else { spacing.rail };
+    /// Lays out the columns of `area`, from both edges inwards. The strips get the rest. `rail` is the width of the way,
+    /// right of the consumers, that takes failed records down to the retry topics and the DLQ.
+    fn columns(
+        sheet: &Sheet,
+        flow: &Flow,
+        parts: &Parts,
+        spacing: &Spacing,
+        head: Rect,
+        area: Rect,
+        rail: f64,
+    ) -> Self {
+        let (width, height) = (area.w, area.h);
+        let font = sheet.font;
+        let column = |left: f64, right: f64| Rect::new(left, area.y, right - left, height);
+
         let right = width - spacing.margin;
         let output = column(right - if parts.has_output { Output::width(sheet) } else { 0.0 }, right);
         let has_workers = flow.share_group.is_none() && sheet.focus.group().application.workers > 1;
@@ -201,17 +242,22 @@ impl Layout {
         let cards = column(output.x - rail - card_width, output.x - rail);
 
         // The gate stands for the hash, between the keys and the partitions' names.
+        let has_digits = flow.has_keys && !parts.has_output && width >= WIDTH_FOR_DIGITS;
         let (keys, gate, names_x) = if flow.has_keys {
             let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
+            // The digits of the first key stand above its ribbon.
+            let top_margin = if has_digits { 0.7 * font } else { 0.0 };
             // The keys are `KEY_PITCH_EMS` apart and centred, but take at least `MIN_KEYS_SHARE` of the height.
             let h = (KEY_PITCH_EMS * font * sheet.focus.known_keys().len() as f64)
                 .max(MIN_KEYS_SHARE * height)
-                .min(height);
-            let keys = Rect::new(spacing.margin, head.bottom() + (height - h) / 2.0, keys_width, h);
-            let gate_x = keys.right() + spacing.split_share * width;
+                .min(height - top_margin);
+            let keys = Rect::new(spacing.margin, area.y + (top_margin + height - h) / 2.0, keys_width, h);
+            // The second part of a compound key is a word, and not only a number.
+            let is_compound = matches!(sheet.focus.key_rule(), KeyRule::Compound { .. });
+            let gate_x = keys.right() + spacing.split_share * width * if is_compound { 1.4 } else { 1.0 };
             let gate = Rect {
                 x: gate_x,
-                w: spacing.gate,
+                w: if has_digits { DIGITS_EMS * font } else { spacing.gate },
                 ..keys
             };
             (keys, gate, gate.right() + spacing.fan_share * width)
@@ -238,6 +284,9 @@ impl Layout {
             producers: (!flow.has_keys).then(|| ProducerCard::new(sheet, corner, head.h)),
             keys,
             gate,
+            has_digits,
+            axis: Rect::default(),
+            scale: None,
             names,
             strips: column(names.right() + 2.0, cards.x - spacing.lines_share * width),
             cards,
@@ -251,21 +300,6 @@ impl Layout {
     }
 }
 
-/// Places the strip of `row`, one of `all`, in `bounds`.
-fn row_bounds(sheet: &Sheet, flow: &Flow, row: &ChosenRow, all: &[ChosenRow], bounds: Rect) -> RowBounds {
-    let is_hot = |row: &ChosenRow| row.matters && row.is_lagging;
-    let usual = RowBounds::strip_height(bounds.h);
-    // The ribbons of the keys get the space that a thin line to the consumer does not need.
-    let (height, share_above) = if !flow.has_keys || is_hot(row) {
-        (usual, 0.5)
-    } else if !row.matters && all.iter().any(is_hot) {
-        (usual.min(ONE_LINE_EMS * sheet.font), SHARE_ABOVE)
-    } else {
-        (usual.min(TWO_LINES_EMS * sheet.font), SHARE_ABOVE)
-    };
-    RowBounds::with_strip(bounds, height, share_above)
-}
-
 /// The height of the lowest row that still has space for its name.
 pub(super) fn min_pitch(sheet: &Sheet) -> f64 {
     sheet.font + 1.0
@@ -274,39 +308,4 @@ pub(super) fn min_pitch(sheet: &Sheet) -> f64 {
 /// The height from which a row has space for all its parts.
 pub(super) fn comfortable_pitch(sheet: &Sheet) -> f64 {
     COMFORTABLE_EMS * sheet.font
-}
-
-/// Returns the height of each row: the chosen partitions, the overview of the others, and then the side topics (retry
-/// topics and DLQ). Together they take at most `free`.
-fn pitches(sheet: &Sheet, chosen: &[ChosenRow], has_overview: bool, side_topics: usize, free: f64) -> Vec<f64> {
-    let count = chosen.len() + usize::from(has_overview) + side_topics;
-    // The rows that matter are higher than plain ones only if space is tight, or if they lag.
-    let is_tight = free / (count as f64) < comfortable_pitch(sheet);
-    let large_weight = if is_tight { TIGHT_WEIGHT } else { 1.0 };
-    // A weight is a multiple of the height of a plain row. A row matters if it is highlighted, or has a symptom that
-    // most others lack.
-    let weight = |row: &ChosenRow| {
-        if !row.matters {
-            1.0
-        } else if row.is_lagging {
-            large_weight.max(LAGGING_WEIGHT)
-        } else {
-            large_weight
-        }
-    };
-    let mut weights: Vec<f64> = chosen.iter().map(weight).collect();
-    if has_overview {
-        weights.push(large_weight * OVERVIEW_WEIGHT);
-    }
-    // The remaining rows are the side topics.
-    weights.resize(count, large_weight);
-
-    // If the plain rows would be too low, the others give some of their extra height back.
-    let extra_weight: f64 = weights.iter().map(|weight| weight - 1.0).sum();
-    let plain_pitch = (free / (count as f64 + extra_weight))
-        .max(min_pitch(sheet))
-        .min(free / count as f64);
-    let height_per_extra = (free - plain_pitch * count as f64) / extra_weight.max(f64::EPSILON);
-    let pitch = |weight: &f64| (plain_pitch + height_per_extra * (weight - 1.0)).min(MAX_PITCH);
-    weights.iter().map(pitch).collect()
 }

@@ -1,5 +1,5 @@
 //! The view *Flow*, from left to right: keys, the hash, a strip for each partition, and consumers. Retry topics and the
-//! dead-letter topic are further strips below. A rate is a width, and a backlog is a length.
+//! dead-letter topic are further strips below. A record is a tile or a square, and a backlog is an area.
 
 pub mod attempts;
 mod consumers;
@@ -12,6 +12,7 @@ mod names;
 mod output;
 mod partitions;
 mod retries;
+mod scale;
 mod sources;
 #[cfg(test)]
 mod tests;
@@ -21,6 +22,7 @@ pub(super) use legend::legend;
 use crate::drawing::Sheet;
 use layout::{Layout, Parts};
 use output::Output;
+use partitura_draw::Squares;
 use partitura_engine::apps::application::NeverRead;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
@@ -34,8 +36,14 @@ use std::rc::Rc;
 /// With more partitions or groups than these, only the shown group is drawn.
 const MAX_PARTITIONS_FOR_GROUPS: usize = 4;
 const MAX_GROUPS: usize = 3;
-/// More dots than these would not show more.
-const MAX_DOTS: f64 = 48.0;
+/// The most squares that travel at once. More would only cover each other.
+const MAX_TRAVELLING: f64 = 180.0;
+/// The squares that travel between logs of tiles, if the records are too many to travel as tiles.
+const SMALL_SQUARES: Squares = Squares {
+    pitch: 8.0,
+    per_column: 1,
+    records: 1,
+};
 
 /// The state of the run, from which all parts of the picture are drawn.
 struct Flow<'r> {
@@ -155,7 +163,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let flow = Flow::new(sheet, topic);
     // Choose the records that get a name, and the keys that are highlighted.
     names::choose(sheet, &flow);
-    sheet.max_dots = MAX_DOTS;
+    sheet.max_dots = MAX_TRAVELLING;
     sheet.lists_keys = flow.has_keys;
 
     // The optional parts determine the columns, and the space limits the rows.
@@ -165,18 +173,22 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let chains = hash::chains(sheet, &flow);
     let parts = Parts {
         has_output: output.is_some(),
-        side_topics: side_topics.len(),
         side_names_width: retries::names_width(sheet, &side_topics),
         hash_lines: chains.len(),
+        has_squares: scale::has_squares(sheet, &flow, &side_topics),
     };
-    let layout = Layout::new(sheet, &flow, &parts);
+    let layout = Layout::new(sheet, &flow, &parts, &side_topics);
+    sheet.squares = Some(layout.scale.map_or(SMALL_SQUARES, |scale| scale.squares));
+    sheet.follows_each_record &= layout.scale.is_none();
     let rows = partitions::lay_out(sheet, &flow, &layout);
     let cards = consumers::lay_out(sheet, &flow, &layout);
 
     // From back to front.
+    scale::draw_axis(sheet, &layout, &rows);
     let ribbons = sources::draw(sheet, &flow, &layout, &rows);
-    let lines = consumers::draw_lines(sheet, &flow, &layout, &rows, &cards, &ribbons);
-    let redrives = retries::draw(sheet, &flow, &layout, &side_topics, &rows, &cards, &lines);
+    let service = output.as_ref().and_then(|output| output.service(sheet, &layout));
+    let lines = consumers::draw_lines(sheet, &flow, &layout, &rows, &cards, service);
+    let redrives = retries::draw(sheet, &flow, &layout, &side_topics, &rows, &cards, service);
     partitions::draw(sheet, &flow, &layout, &rows, &ribbons, &lines, &redrives);
     if let Some(output) = &output {
         output.draw(sheet, &flow, &layout, &cards);

@@ -145,7 +145,7 @@ fn draw_topic(
         sheet.log(&picture);
         let start = Point::new(bounds.x, y);
         if application.writes() {
-            line.extend(turn_into(start, slot, 0.0));
+            line.extend(turn_into(start, slot));
             if is_live {
                 sheet.records_on_ribbon(Party::Producers, partition, line, slot);
             }

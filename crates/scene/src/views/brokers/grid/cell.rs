@@ -76,7 +76,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             // A cell shows no consumer's cursor, and no keys.
             let cursor = None;
             let shows_keys = false;
-            let strip = Replica::strip(sheet, row, &replicas, cursor, layout.strip, shows_keys);
+            let shared = Replica::strip(sheet, row, &replicas, cursor, layout.strip, shows_keys);
+            let strip = replica.frozen(sheet, shared);
 
             let edge = match replica.role {
                 // With the detail `Sync`, the ISR has an outline already, so the leader gets only its crown.

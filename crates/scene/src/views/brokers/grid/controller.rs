@@ -22,6 +22,17 @@ const WARNING_RISE: f64 = 4.0;
 const WARNING_WIDTH_SHARE: f64 = 0.6;
 const BADGES_WIDTH_SHARE: f64 = 0.3;
 
+/// Returns the bounds of the controller's card, which is centred above the brokers' session rings. `None` without those.
+pub(super) fn card(cluster: &Cluster) -> Option<Rect> {
+    let grid = &cluster.grid;
+    let ring_x = |column: Option<&Rect>| Some(grid.ring(*column?)?.0.x);
+    let (first_ring_x, last_ring_x) = (ring_x(grid.columns.first())?, ring_x(grid.columns.last())?);
+    let height = (grid.above.h * CARD_HEIGHT_SHARE).max(MIN_CARD_HEIGHT).floor();
+    let width = (grid.size.0 * CARD_WIDTH_SHARE).min(MAX_CARD_WIDTH);
+    let left = ((first_ring_x + last_ring_x - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
+    Some(Rect::new(left.floor(), grid.above.y + 2.0, width, height))
+}
+
 /// Draws the controllers above the columns, with a wire from each broker. Returns the heartbeats on the wires.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     let grid = &cluster.grid;
@@ -36,9 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
     }
 
     let ring_x = |column: &Rect| grid.ring(*column).map(|(centre, _)| centre.x);
-    let first_ring_x = grid.columns.first().and_then(ring_x);
-    let last_ring_x = grid.columns.last().and_then(ring_x);
-    let Some((first_ring_x, last_ring_x)) = first_ring_x.zip(last_ring_x) else {
+    let Some(card) = card(cluster) else {
         // Without session rings there are no wires and no card, so only a lost quorum is shown.
         controller::draw_lost_quorum(
             sheet,
@@ -47,12 +56,6 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
         );
         return Vec::new();
     };
-
-    // The card is centred above the brokers' session rings, and stays inside the picture.
-    let height = (grid.above.h * CARD_HEIGHT_SHARE).max(MIN_CARD_HEIGHT).floor();
-    let width = (grid.size.0 * CARD_WIDTH_SHARE).min(MAX_CARD_WIDTH);
-    let left = ((first_ring_x + last_ring_x - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
-    let card = Rect::new(left.floor(), grid.above.y + 2.0, width, height);
 
     // A wire rises from its ring. It enters the card from below, or turns and enters it from the side.
     let mut hearts = Vec::new();
@@ -68,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Shape> {
             sheet,
             broker,
             &wire,
-            (HEART_SHARE * height).max(MIN_HEART),
+            (HEART_SHARE * card.h).max(MIN_HEART),
         ));
     }
     controller::draw_card(sheet, card);

@@ -1,4 +1,4 @@
-//! The crown that marks a partition's leader. On a leader change, it moves from the old leader to the new one.
+//! The crown that marks a partition's leader. After a leader change, an arrow shows where it came from.
 
 use super::Cluster;
 use super::cell::CellLayout;
@@ -45,7 +45,19 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
     if let Some(former) = row.former_leader(sheet).filter(|former| *former != wearer)
         && let Some(old_slot) = CrownSlot::find(cluster, row, former)
     {
-        shapes.push(arrow(sheet, &old_slot, &slot, cluster.grid.gap()));
+        // A leader that has failed hands nothing over: the controller has elected its successor.
+        let has_failed = matches!(
+            old_slot.role,
+            Role::Fenced | Role::Offline | Role::Eligible | Role::Deposed
+        );
+        let course = match super::controller::card(cluster) {
+            Some(card) if has_failed => {
+                let start = Point::new(card.centre().x, card.bottom());
+                Course::Vertical(start, Point::new(centre.x, centre.y - ARROW_OFFSET_SHARE * slot.width))
+            }
+            _ => handover(&old_slot, &slot, cluster.grid.gap()),
+        };
+        shapes.push(arrow(sheet, course, slot.width));
         // A deposed leader still believes that it leads.
         let state = if old_slot.role == Role::Deposed {
             CrownState::Stale
@@ -84,16 +96,20 @@ impl CrownSlot {
     }
 }
 
-/// Draws an arc from the old leader's crown to the new one's. It rises into the gap above the row, which is `row_gap`
-/// pixels high, and keeps labels off its course.
-fn arrow(sheet: &mut Sheet, from: &CrownSlot, to: &CrownSlot, row_gap: f64) -> Shape {
+/// Returns an arc from the old leader's crown to the new one's. It rises into the gap above the row, which is `row_gap`
+/// pixels high.
+fn handover(from: &CrownSlot, to: &CrownSlot, row_gap: f64) -> Course {
     let width = to.width;
     let direction = (to.centre.x - from.centre.x).signum();
     let offset = width * ARROW_OFFSET_SHARE;
     let start = Point::new(from.centre.x + direction * offset, from.centre.y - offset);
     let end = Point::new(to.centre.x - direction * offset, to.centre.y - offset);
     let max_rise = MAX_RISE_IN_GAP * row_gap + MAX_RISE_IN_CELL * width;
-    let course = Course::Arc(start, end, (ARROW_RISE_SHARE * width).min(max_rise));
+    Course::Arc(start, end, (ARROW_RISE_SHARE * width).min(max_rise))
+}
+
+/// Draws an arrow to a crown of that `width`, and keeps labels off its course.
+fn arrow(sheet: &mut Sheet, course: Course, width: f64) -> Shape {
     for point in course.points() {
         sheet.keep_clear(around(point, CLEARANCE_WIDTH, CLEARANCE_HEIGHT));
     }

@@ -7,7 +7,7 @@ use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Course, Point, Route, Shape, around};
 use partitura_engine::base::BrokerId;
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::projections::milestones::{About, MilestoneKind};
 use std::rc::Rc;
 
 const TURN_RADIUS: f64 = 24.0;
@@ -64,7 +64,10 @@ fn place(sheet: &Sheet, shelf: &Shelf) -> (Point, f64) {
 /// Returns the crown on its way from the controller to the replica that it is about to elect.
 fn travelling(sheet: &Sheet, stack: &Stack) -> Option<Shape> {
     let hold = stack.hold(sheet, MilestoneKind::LeaderElected)?;
-    let shelf = stack.shelf(hold.milestone.to)?;
+    let About::Failover { to, .. } = hold.milestone.about else {
+        return None;
+    };
+    let shelf = stack.shelf(to)?;
     let (end, width) = place(sheet, shelf);
     let card = stack.layout.controller?;
     let start = card.centre();

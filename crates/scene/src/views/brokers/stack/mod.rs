@@ -20,7 +20,7 @@ use partitura_draw::Strip;
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::ConsumerView;
 use partitura_run::holds::Hold;
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::projections::milestones::{About, MilestoneKind};
 
 /// Up to this many brokers all get a row, even those without a replica.
 pub(super) const MAX_BROKERS: usize = 4;
@@ -49,7 +49,9 @@ impl Stack<'_> {
     /// The hold that the playback is in, if that shows this milestone of this partition.
     fn hold(&self, sheet: &Sheet, kind: MilestoneKind) -> Option<Hold> {
         let hold = sheet.run.hold()?;
-        (hold.partition == self.row.partition.index && hold.milestone.kind == kind).then_some(hold)
+        let index = self.row.partition.index;
+        let is_own = matches!(hold.milestone.about, About::Failover { partition, .. } if partition == index);
+        (is_own && hold.milestone.kind == kind).then_some(hold)
     }
 
     /// The broker that has the crown. Without a leader, it stays with the last one.
@@ -97,7 +99,8 @@ pub(super) fn draw<'v>(sheet: &mut Sheet<'v>, candidates: RowCandidates<'v>) {
             .iter()
             .find(|shelf| shelf.broker.id == replica.broker.id)?;
         let shows_keys = true;
-        Some(Replica::strip(sheet, &row, &replicas, cursor, shelf.strip, shows_keys))
+        let shared = Replica::strip(sheet, &row, &replicas, cursor, shelf.strip, shows_keys);
+        Some(replica.frozen(sheet, shared))
     };
     let strips = Vec::from_iter(replicas.iter().map(strip));
     let with_strip = |(replica, strip): (Replica<'v>, Option<Strip>)| Some((replica, strip?));

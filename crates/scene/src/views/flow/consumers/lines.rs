@@ -7,19 +7,13 @@ use crate::rates::record_flow;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
-use crate::views::flow::sources::Ribbons;
 use partitura_draw::symbols::ConsumerStatus;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Shape, around};
 
-const THINNEST: f64 = 2.5;
+const WIDTH: f64 = 2.0;
 /// The share of a card's height in which its lines end, and the most distance between two of them.
 const CARD_SHARE: f64 = 0.6;
 const MAX_PITCH: f64 = 10.0;
-/// Measured rates jitter, so a line keeps its width until the change is more than this, in pixels.
-const MIN_WIDTH_CHANGE: f64 = 1.5;
-/// The widest line, as a share of the space below its strip, and of the picture's width. It needs space to bend.
-const LINE_SHARE: f64 = 0.7;
-const MAX_WIDTH_SHARE: f64 = 0.05;
 const CURSOR_PITCH: f64 = 6.0;
 const LOOSE_END_RADIUS: f64 = 4.0;
 /// Tells the copy of a record that blocks its partition from the original.
@@ -33,14 +27,15 @@ pub(in crate::views::flow) struct Line {
     pub(in crate::views::flow) line: ReaderLine,
 }
 
-/// Draws a line from each cursor to each consumer that owns its partition, and returns the lines.
+/// Draws a line from each cursor to each consumer that owns its partition, and returns the lines. `service` is where
+/// the consumers call for each record, if that is drawn.
 pub(in crate::views::flow) fn draw_lines(
     sheet: &mut Sheet,
     flow: &Flow,
     layout: &Layout,
     rows: &[Row],
     cards: &[Card],
-    ribbons: &Ribbons,
+    service: Option<Point>,
 ) -> Vec<Line> {
     let mut lines = Vec::new();
     for row in rows {
@@ -69,24 +64,24 @@ pub(in crate::views::flow) fn draw_lines(
                 } else {
                     None
                 };
-                let line = ReaderLine::new(row.strip.rect, x, y, only_card.map(|card| inlet(card, rows, index)));
+                let line = ReaderLine::new(row.bounds.strip, x, y, only_card.map(|card| inlet(card, rows, index)));
                 shapes.extend(without_owner(&line, only_card.is_some()));
                 add(line);
             }
             for (owner_index, card) in owners.iter().enumerate() {
-                let line = ReaderLine::new(row.strip.rect, x, y, Some(inlet(card, rows, index)));
+                let line = ReaderLine::new(row.bounds.strip, x, y, Some(inlet(card, rows, index)));
                 match card.member.look.consumer_status() {
                     // Several owners, as in a share group, use one line, which only branches at its end.
                     ConsumerStatus::Works if owner_index > 0 => {
                         shapes.push(Ink::Edge.stroke(1.5).path(last_curve(&line)));
                     }
-                    ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line, ribbons)),
+                    ConsumerStatus::Works => shapes.push(live(sheet, flow, row, group, &line)),
                     _ => shapes.extend(line.broken()),
                 }
                 // Blocking and followed records are only drawn for the shown group, which is the first.
                 if group == 0 {
                     draw_blocking(sheet, flow, row, &line);
-                    sheet.follow_to_consumer(row.id, &row.strip, &line, flow.names_keys);
+                    sheet.follow_to_consumer(row.id, &row.strip, &line, service);
                 }
                 add(line);
             }
@@ -100,7 +95,7 @@ pub(in crate::views::flow) fn draw_lines(
         let line = Course::Horizontal(from, Point::new(card.rect.x, card.rect.centre().y));
         sheet.layer(
             "lines-rest",
-            vec![Ink::Edge.stroke(THINNEST).faded(0.45).path(line.path())],
+            vec![Ink::Edge.stroke(WIDTH).faded(0.45).path(line.path())],
         );
     }
     lines
@@ -129,28 +124,12 @@ fn without_owner(line: &ReaderLine, is_attached: bool) -> Vec<Shape> {
     vec![line.idle(Ink::Warn), loose_end.circle(line.end(), LOOSE_END_RADIUS)]
 }
 
-/// Returns the line to a consumer that is reading, and draws the records that travel on it. If the consumer is behind,
-/// the width shows its rate, on the scale of the producers' ribbons. Otherwise the line is thin.
-fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLine, ribbons: &Ribbons) -> Shape {
-    let index = row.partition.index;
-    let reads = record_flow(sheet.run, flow.groups[group].party, row.id);
-    let width = reads.map_or(0.0, |reads| reads.per_s(sheet.now)) * ribbons.width_per_rate;
-    // Small changes of the rate are ignored, so that the width does not flicker.
-    let width = sheet.settle(("out", index, group), width, MIN_WIDTH_CHANGE);
-
-    // A consumer that keeps up reads at the producers' rate, which their ribbon already shows.
-    let is_behind = row.read_symptom.is_some();
-    let thinnest = THINNEST.min(0.5 * row.bounds.margin_below());
-    let widest = (LINE_SHARE * row.bounds.margin_below()).min(MAX_WIDTH_SHARE * sheet.size.0);
-    let width = if is_behind {
-        width.min(widest).max(thinnest)
-    } else {
-        thinnest
-    };
-    if let Some(reads) = reads {
-        sheet.copies(line, width, reads, Row::INSTANCE, group as u16);
+/// Returns the line to a consumer that is reading, and draws the records that travel on it.
+fn live(sheet: &mut Sheet, flow: &Flow, row: &Row, group: usize, line: &ReaderLine) -> Shape {
+    if let Some(reads) = record_flow(sheet.run, flow.groups[group].party, row.id) {
+        sheet.copies(line, WIDTH, reads, Row::INSTANCE, group as u16);
     }
-    line.live(width)
+    line.live(WIDTH)
 }
 
 /// Draws the copy of a record that blocks its partition, in front of the consumer that fails at it. A ring shows the

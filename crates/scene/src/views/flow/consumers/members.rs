@@ -97,8 +97,10 @@ fn member(sheet: &Sheet, flow: &Flow, group: &Group, group_index: usize, consume
     }
 
     let symptom = flow.symptoms.of_node(node);
-    // `is_service_down` is about the service that the first group's application calls.
-    let is_failing = is_working && flow.traffic.is_service_down && group_index == 0;
+    // `is_service_down` is about the service that the first group's application calls. A step about the service shows
+    // each failure when it happens.
+    let is_about_service = sheet.style.details.is_chosen(Detail::Service);
+    let is_failing = is_working && flow.traffic.is_service_down && group_index == 0 && !is_about_service;
     // A consumer with time to spare is not the cause of its lag, so it only gets a warning.
     let has_spare_time = look.busy.is_some_and(|busy| busy < NEARLY_SATURATED);
     look.severity = match symptom {

@@ -47,6 +47,11 @@ impl Card {
         self.member.group == 0
     }
 
+    /// Whether the consumer has that partition.
+    pub(super) fn reads(&self, partition: u16) -> bool {
+        self.member.partitions.contains(&partition)
+    }
+
     /// Whether the consumer has no partition.
     pub(super) fn is_idle(&self) -> bool {
         self.member.partitions.is_empty()

@@ -55,7 +55,8 @@ impl Output {
         if is_asked(Detail::Effects) {
             return Some(Self::Database(Database::new(sheet)));
         }
-        if is_down || is_asked(Detail::Service) {
+        // A step about the order shows the service only while that is down.
+        if is_down || (is_asked(Detail::Service) && !is_asked(Detail::Order)) {
             return Some(Self::Service { is_down });
         }
         if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_records_to_order) {
@@ -138,15 +139,27 @@ impl Output {
         }
     }
 
-    /// Draws the output, with the lines that lead to it from the consumers' `cards`.
-    pub(super) fn draw(&self, sheet: &mut Sheet, flow: &Flow, layout: &Layout, cards: &[Card]) {
+    /// The bounds of a sum, a database or a service.
+    fn body(sheet: &Sheet, layout: &Layout) -> Rect {
         let column = Self::boxes(sheet, layout);
         let height = (HEIGHT_EMS * sheet.font).min(0.42 * column.h).max(3.6 * sheet.font);
-        let body = Rect {
+        Rect {
             y: column.centre().y - height / 2.0,
             h: height,
             ..column
-        };
+        }
+    }
+
+    /// The point at which a record waits for the answer of the service; `None` if the output is something else.
+    pub(super) fn service(&self, sheet: &Sheet, layout: &Layout) -> Option<Point> {
+        let body = Self::body(sheet, layout);
+        matches!(self, Self::Service { .. }).then(|| Point::new(body.x, body.centre().y))
+    }
+
+    /// Draws the output, with the lines that lead to it from the consumers' `cards`.
+    pub(super) fn draw(&self, sheet: &mut Sheet, flow: &Flow, layout: &Layout, cards: &[Card]) {
+        let column = Self::boxes(sheet, layout);
+        let body = Self::body(sheet, layout);
         // A line from each consumer, for a database or a service. The sum and the order draw their own.
         let mut calls = PathData::default();
         cards

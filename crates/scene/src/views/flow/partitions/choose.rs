@@ -1,4 +1,4 @@
-//! Chooses the partitions that get a row of their own, and those among them that stay large.
+//! Chooses the partitions that get a row of their own.
 
 use crate::drawing::Sheet;
 use crate::target::Target;
@@ -7,32 +7,18 @@ use crate::views::flow::sources::{first_partitions, is_keyless, partition_of};
 use crate::views::flow::{Flow, names};
 use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::observe::PartitionView;
-use partitura_run::symptom::SymptomArea;
-use tiny_sort::stable::sort_by_key;
+use tiny_sort::stable::sort;
 
 /// The most partitions that all get a row.
 const MAX_ROWS: usize = 12;
-/// The most rows that are larger than the others.
-const MAX_LARGE: usize = 3;
 /// The most rows beside the overview of all other partitions.
 const MAX_BESIDE_OVERVIEW: usize = 4;
 
-/// A partition that gets a row.
-pub(in crate::views::flow) struct ChosenRow {
-    pub(in crate::views::flow) partition: u16,
-    /// Whether the step or the user points at the partition, or it has a symptom that most others do not have.
-    pub(in crate::views::flow) matters: bool,
-    pub(in crate::views::flow) is_lagging: bool,
-}
-
-/// Returns the rows that fit into `height`, in the order of their partitions. If not all fit, the highlighted and the
+/// Returns the partitions whose rows fit into `height`, in their order. If not all fit, the highlighted and the
 /// worst ones get a row.
-pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f64) -> Vec<ChosenRow> {
+pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f64) -> Vec<u16> {
     let highlighted = highlighted_partitions(sheet, flow);
-    let has_symptom = |partition: &PartitionView| flow.symptoms.of_partition(partition.index).is_some();
     let mut partitions: Vec<&PartitionView> = flow.view.partitions.iter().collect();
-    // A symptom makes a row large only if few partitions have one.
-    let symptoms_stand_out = partitions.iter().filter(|partition| has_symptom(partition)).count() <= MAX_LARGE;
     // The highlighted partitions come first, and then the others, the worst first.
     sort_by_cached_key(&mut partitions, |partition| {
         (!highlighted.contains(&partition.index), rank(partition, &flow.symptoms))
@@ -46,18 +32,8 @@ pub(in crate::views::flow) fn choose_rows(sheet: &Sheet, flow: &Flow, height: f6
         partitions.truncate(rows.max(highlighted.len()).clamp(1, MAX_BESIDE_OVERVIEW));
     }
 
-    let row = |(position, partition): (usize, &PartitionView)| {
-        let index = partition.index;
-        let stands_out = highlighted.contains(&index) || (has_symptom(partition) && symptoms_stand_out);
-        ChosenRow {
-            partition: index,
-            // A row that matters may be drawn larger. Beside an overview, each row was chosen because it matters.
-            matters: !all_fit || (stands_out && position < MAX_LARGE),
-            is_lagging: flow.symptoms.of_partition_in(index, SymptomArea::Reading).is_some(),
-        }
-    };
-    let mut rows: Vec<ChosenRow> = partitions.into_iter().enumerate().map(row).collect();
-    sort_by_key(&mut rows, |row| row.partition);
+    let mut rows = Vec::from_iter(partitions.iter().map(|partition| partition.index));
+    sort(&mut rows);
     rows
 }
 

@@ -5,12 +5,12 @@ use super::Row;
 use crate::drawing::{CaptionStyle, LABEL_MS, Sheet, StoredRecord};
 use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
-use crate::views::flow::Flow;
 use crate::views::flow::consumers::Line;
+use crate::views::flow::{Flow, scale};
 use partitura_draw::symbols::commit_mark;
 use partitura_draw::{Ink, Label, PathData, Rect, Shape};
 use partitura_engine::base::Offset;
-use partitura_format::{grouped, two_digits_rounded};
+use partitura_format::grouped;
 use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::symptom::{Symptom, SymptomKind};
 use std::cmp::Ordering;
@@ -32,9 +32,19 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
     let symptom_ink = row.read_symptom.map(|symptom| severity_ink(symptom.severity));
     let id = format!("lane-{}-marks", row.partition.index);
     let mut shapes = Vec::new();
+    let has_squares = row.strip.squares.is_some();
+    if has_squares {
+        shapes.push(scale::lag_number(
+            sheet,
+            &row.strip,
+            row.bounds.strip,
+            row.waiting,
+            symptom_ink,
+        ));
+    }
     // The shown group is the first of the groups.
     if let Some(cursor) = row.cursors[0] {
-        let has_count = row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
+        let has_count = !has_squares && row.bounds.all.h >= EMS_FOR_COUNT * sheet.font;
         // `count_backlog` writes the lag on the backlog, unless that has only a few cells, whose keys a label would
         // hide. Such a backlog gets a bracket below it.
         if has_count && !sheet.count_backlog(&id, &row.strip, cursor, row.waiting, symptom_ink.unwrap_or(Ink::Text)) {
@@ -77,6 +87,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
             Ink::Soft
         };
         shapes.push(line.line.cursor(ink));
+        // The large number is the lag of the shown group. Each other group has its own on its line.
+        let partition = flow.groups[line.group].view.partitions.get(usize::from(line.partition));
+        if let Some(partition) = partition.filter(|_| has_squares && line.group > 0) {
+            let y = row.bounds.line_y(line.group, row.cursors.len());
+            let text = format!("lag {}", grouped(partition.progress.waiting));
+            let label = sheet.text(row.strip.rect.right(), y, Ink::Soft, text);
+            sheet.caption(CaptionStyle::Patched, [label.end()]);
+        }
     }
     sheet.layer(id, shapes);
 }
@@ -88,7 +106,7 @@ fn bracket(sheet: &mut Sheet, row: &Row, cursor: Offset) -> Option<Shape> {
     let has_waited = row.waiting >= 2 && sheet.age_ms(first.sent_us) >= WAITED_MS;
     // The bracket outlasts its condition by `LABEL_MS`, so that it does not flicker.
     let is_shown = sheet.state.has_held((row.id, "bracket"), has_waited, LABEL_MS);
-    if !is_shown || row.strip.is_zoomed_out() || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
+    if !is_shown || row.bounds.margin_below() < EMS_FOR_BRACKET * sheet.font {
         return None;
     }
 
@@ -167,6 +185,30 @@ fn repeats(sheet: &mut Sheet, flow: &Flow, row: &Row, cursor: Offset) -> Option<
 
 /// Draws a frame around the records between two offsets.
 fn frame(row: &Row, from: Offset, to: Offset, ink: Ink) -> Shape {
+    if let Some(squares) = row.strip.squares {
+        // The first column begins, and the last one ends, somewhere between bottom and top.
+        let gap = (squares.pitch - squares.side()) / 2.0;
+        let [first, last] = [from, to - 1].map(|offset| row.strip.square(squares, offset.0).inset(-gap));
+        let middle = row.strip.rect.centre().y;
+        let (top, bottom) = if first.x < last.x {
+            (middle - squares.height() / 2.0, middle + squares.height() / 2.0)
+        } else {
+            (last.y, first.bottom())
+        };
+        let corners = [
+            (first.x, first.bottom()),
+            (first.x, top),
+            (last.x, top),
+            (last.x, last.y),
+            (last.right(), last.y),
+            (last.right(), bottom),
+            (first.right(), bottom),
+            (first.right(), first.bottom()),
+        ];
+        let outline = PathData::lines(&corners.map(|(x, y)| (x.max(row.strip.rect.x), y)));
+        return ink.stroke(2.0).path(outline.closed());
+    }
+
     let left = row.strip.border(from.0);
     let right = row.strip.border(to.0);
     let bounds = Rect {
@@ -205,32 +247,28 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
     }
 
     let ink = severity_ink(symptom.severity);
+    let right = row.bounds.strip.right();
     let rates = row.partition.progress.rates;
     let is_overloaded = matches!(symptom.kind, SymptomKind::LagGrows | SymptomKind::LagStays);
     // The rates stay for `LABEL_MS` after the overload, so that they do not flicker.
     if !sheet.state.has_held((row.id, "overloaded"), is_overloaded, LABEL_MS) {
-        return above(sheet, row, row.strip.rect.x, ink, &[symptom.kind.label().to_owned()]);
+        // Above a strip of squares, the left is where they travel.
+        let x = if row.strip.squares.is_some() {
+            right
+        } else {
+            row.strip.rect.x
+        };
+        return above(sheet, row, x, ink, &[symptom.kind.label().to_owned()]);
     }
 
-    let x = row.strip.rect.centre().x;
-    // The rate in stands on the ribbon above the strip, and the rate out on the line to the consumer below it.
-    let rate_y = row.bounds.ribbon_y(row.bounds.ribbon_width());
+    // The rate in stands above the lag, and the rate out below it.
+    let rate_y = row.strip.rect.y - 0.7 * sheet.font;
     for (rate, direction, y) in [
         (rates.in_per_s, "in", rate_y),
-        (rates.out_per_s, "out", row.bounds.line_y(0, row.cursors.len())),
+        (rates.out_per_s, "out", row.strip.rect.bottom() + 0.75 * sheet.font),
     ] {
-        // Of the two texts, the first that fits is drawn.
-        let texts = [
-            format!("{} a second {direction}", two_digits_rounded(rate)),
-            format!("{} {direction}", rate_text(rate)),
-        ];
-        let labels = texts.map(|text| sheet.text(x, y, ink, text).strong().middle());
-        let fitting = Vec::from_iter(
-            labels
-                .into_iter()
-                .filter(|label| label.width() < 0.6 * row.strip.rect.w),
-        );
-        sheet.caption(CaptionStyle::Patched, fitting);
+        let label = sheet.text(right, y, ink, format!("{} {direction}", rate_text(rate)));
+        sheet.caption(CaptionStyle::Patched, [label.strong().end()]);
     }
 }
 
@@ -256,6 +294,6 @@ fn below(sheet: &mut Sheet, row: &Row, x: f64, ink: Ink, text: String) {
 
 /// Moves a label to the left until it ends within the row.
 fn inside(mut label: Label, row: &Row) -> Label {
-    label.at.x -= (label.bounds().right() - row.strip.rect.right()).max(0.0);
+    label.at.x -= (label.bounds().right() - row.bounds.strip.right()).max(0.0);
     label
 }

@@ -6,7 +6,7 @@ mod marks;
 mod overview;
 mod row;
 
-pub(super) use choose::{ChosenRow, choose_rows};
+pub(super) use choose::choose_rows;
 pub(super) use row::Row;
 
 use super::consumers::Line;
@@ -22,14 +22,12 @@ use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::SharePartitionView;
 use partitura_engine::server::share::RecordState;
-use partitura_run::forecast::ClipLoad;
 
 /// The height of a strip whose cells have text, in multiples of the font size.
 const MIN_EMS_FOR_TEXT: f64 = 1.4;
 
-/// Lays out the strip of each partition that has a row. All use the same width per record (their pitch), so that a hot
-/// log is longer than the others.
-pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
+/// Lays out the strip of each partition that has a row. All have the same scale.
+pub(super) fn lay_out<'f, 'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, layout: &Layout) -> Vec<Row<'f>> {
     let cell_width = |(index, bounds): &(u16, RowBounds)| {
         let end = sheet
             .focus
@@ -47,21 +45,8 @@ pub(super) fn lay_out<'f, 'r: 'f>(sheet: &mut Sheet<'r>, flow: &'f Flow, layout:
         layout.strips.w,
         narrowest.or(layout.rows.first().map(cell_width)).unwrap_or(1.0),
     );
-    let mut rows = Vec::from_iter(
-        layout
-            .rows
-            .iter()
-            .map(|(index, bounds)| Row::new(sheet, flow, *index, *bounds, cells)),
-    );
-
-    // The strips zoom out together if a log does not fit, now or later in the clip. Then they get their final pitch.
-    let contents = Vec::from_iter(rows.iter().map(|row| row.content.clone()));
-    let forecast = sheet.style.forecast.map(ClipLoad::of_topic);
-    let pitch = sheet.zoom("topic", cells, &contents, forecast);
-    for row in &mut rows {
-        row.strip = row.content.strip(row.strip.rect, pitch);
-    }
-    rows
+    let row = |(index, bounds): &(u16, RowBounds)| Row::new(sheet, flow, *index, *bounds, cells, layout.scale);
+    layout.rows.iter().map(row).collect()
 }
 
 /// Draws each row with its log, its marks and its name, and then the overview of the other partitions.
@@ -107,7 +92,7 @@ pub(super) fn draw(
         }
 
         // The strip also stands for whatever the step points at within its partition.
-        let bounds = row.strip.rect;
+        let bounds = row.bounds.strip;
         let pointed = sheet.shown.pointed.targets.iter().copied();
         let inner_targets =
             pointed.filter(|target| target.partition() == Some(index) && *target != Target::Partition(index));

@@ -1,11 +1,11 @@
-//! The partitions without a row of their own, each as a thin strip: pale up to the cursor, and strong behind it.
+//! The partitions without a row of their own, each as a thin strip: pale up to the cursor, and strong for the backlog.
 
-use crate::drawing::{Click, Sheet, StripContent};
+use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
-use partitura_draw::{Ink, PathData, Pitch, READ_OPACITY, Rect};
-use partitura_engine::base::{Offset, ShortMap};
+use partitura_draw::{Ink, PathData, READ_OPACITY, Rect};
+use partitura_engine::base::ShortMap;
 use partitura_engine::observe::PartitionView;
 use partitura_format::{counted, grouped};
 use partitura_lesson::ViewId;
@@ -15,7 +15,10 @@ const MIN_PITCH: f64 = 3.5;
 const MAX_PITCH: f64 = 9.0;
 const FILL: f64 = 0.7;
 const COLUMN_GAP: f64 = 6.0;
-const CELL_WIDTH: f64 = 2.0;
+/// The width of a record beside strips of tiles, and the least that a symptom has.
+const RECORD_WIDTH: f64 = 2.0;
+/// The share of a thin strip that lies left of its cursor.
+const READ_SHARE: f64 = 0.13;
 
 /// Draws the overview: a thin strip for each partition without a row of its own, column by column. Each shows what was
 /// read and the backlog.
@@ -30,21 +33,14 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let rows = rest.len().div_ceil(columns);
     let pitch = (bounds.h / rows as f64).min(MAX_PITCH);
     let column_width = (bounds.w + COLUMN_GAP) / columns as f64;
-    let contents = Vec::from_iter(rest.iter().map(|partition| content(sheet, flow, partition)));
-    // All strips share one width for each record, which shrinks if their contents do not fit.
-    let forecast = None;
-    let scale = sheet.zoom(
-        "overview",
-        Pitch::of_cells(column_width - COLUMN_GAP, CELL_WIDTH),
-        &contents,
-        forecast,
-    );
+    // A column has the axis of the rows, squeezed into its width.
+    let record_width = layout.scale.map_or(RECORD_WIDTH, |scale| scale.squares.record_width()) / columns as f64;
 
     // The strips share one path for each colour.
     let mut background = PathData::default();
     let mut read = PathData::default();
     let mut backlogs: ShortMap<Ink, PathData> = ShortMap::new();
-    for (position, (partition, content)) in rest.iter().zip(contents).enumerate() {
+    for (position, partition) in rest.iter().enumerate() {
         let x = bounds.x + column_width * (position / rows) as f64;
         let rect = Rect::new(
             x,
@@ -54,16 +50,16 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         );
         let symptom = flow.symptoms.of_partition(partition.index);
         let symptom_ink = symptom.map(|symptom| severity_ink(symptom.severity));
-        let strip = content.strip(rect, scale);
-        let cursor_x = strip.border(content.cursor.unwrap_or(Offset::ZERO).0);
-        let end_x = strip.end();
+        let cursor_x = x + READ_SHARE * rect.w;
+        let end_x = (cursor_x + partition.progress.waiting as f64 * record_width).min(rect.right());
+        let read_width = partition.progress.next.map_or(0.0, |next| next.0 as f64 * record_width);
         let between = |left: f64, right: f64| Rect::new(left, rect.y, right - left, rect.h);
 
         background.add_box(rect, 0.0);
-        read.add_box(between(x, cursor_x), 0.0);
+        read.add_box(between((cursor_x - read_width).max(x), cursor_x), 0.0);
         // A symptom must be visible even without a backlog.
         let backlog_end = if symptom_ink.is_some() {
-            end_x.max(cursor_x + CELL_WIDTH)
+            end_x.max(cursor_x + RECORD_WIDTH)
         } else {
             end_x
         };
@@ -96,15 +92,4 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     let description = format!("{others}: at most {} waiting in each", grouped(most_waiting));
     let click = Click::to(ViewId::Brokers.into());
     sheet.hotspot("lane-rest".to_owned(), bounds, description, click).value = Some(most_waiting);
-}
-
-/// Returns what the thin strip of `partition` must show. Its cursor is where its backlog begins.
-fn content(sheet: &Sheet, flow: &Flow, partition: &PartitionView) -> StripContent {
-    let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
-    let offsets = log.map_or(Offset::ZERO..Offset::ZERO, |log| log.start()..log.end());
-    StripContent {
-        cursor: partition.progress.next,
-        offsets,
-        per_s: partition.sent_per_s.into(),
-    }
 }

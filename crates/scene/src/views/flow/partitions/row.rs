@@ -1,7 +1,7 @@
 //! A partition with its strip, its cursors and its symptoms.
 
-use crate::drawing::{RowBounds, Sheet, StripContent};
-use crate::rates::stored_per_s;
+use crate::drawing::{RowBounds, Sheet};
+use crate::views::flow::scale::Scale;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Pitch, Rect, Strip};
 use partitura_engine::base::{NodeId, Offset, PartitionId};
@@ -19,7 +19,6 @@ pub(in crate::views::flow) struct Row<'f> {
     pub(in crate::views::flow) log: Option<&'f Log>,
     pub(in crate::views::flow) bounds: RowBounds,
     pub(in crate::views::flow) strip: Strip,
-    pub(super) content: StripContent,
     skips_aborted: bool,
     /// The offsets of the named records.
     pub(super) named: Vec<Offset>,
@@ -55,9 +54,16 @@ impl<'f> Row<'f> {
         self.log.map_or(0, |log| log.records_in(offsets, self.skips_aborted))
     }
 
-    /// Collects what the row of partition `index` shows. Its strip starts with the spacing `cells`, which holds until
-    /// the topic's strips zoom out together.
-    pub(super) fn new<'r: 'f>(sheet: &Sheet<'r>, flow: &'f Flow, index: u16, bounds: RowBounds, cells: Pitch) -> Self {
+    /// Collects what the row of partition `index` shows. Its strip has squares in `scale`, or else tiles
+    /// with the spacing `cells`.
+    pub(super) fn new<'r: 'f>(
+        sheet: &Sheet<'r>,
+        flow: &'f Flow,
+        index: u16,
+        bounds: RowBounds,
+        cells: Pitch,
+        scale: Option<Scale>,
+    ) -> Self {
         let partition = &flow.view.partitions[usize::from(index)];
         let id = flow.topic.partition_at(index);
         let log = sheet.focus.world().log_of(id);
@@ -102,18 +108,11 @@ impl<'f> Row<'f> {
         let named = names::named(sheet, flow)
             .into_iter()
             .filter(|record| record.partition == index);
-        // The strip reaches back to the lowest cursor. It includes the committed offset only if the lesson step asks
-        // for commits, or if the partition has no owner.
-        let asks_for_commits = sheet.style.details.is_chosen(Detail::Commits);
-        let commit_in_view = if asks_for_commits || partition.progress.position.is_none() {
-            committed
-        } else {
-            None
-        };
-        let content = StripContent {
-            offsets: start..end,
-            cursor: cursors.iter().flatten().copied().chain(commit_in_view).min(),
-            per_s: stored_per_s(partition),
+        // The axis begins at the slowest cursor. A group that has none yet will begin where its lag does.
+        let slowest = cursors.iter().flatten().copied().min();
+        let strip = match scale {
+            Some(scale) => scale.strip(bounds.strip, start..end, slowest.unwrap_or(end.saturating_sub(waiting))),
+            None => Strip::new(bounds.strip, cells, start.0..end.0),
         };
 
         // The symptoms fall into three kinds: of writing, of reading, and of the replicas.
@@ -131,8 +130,7 @@ impl<'f> Row<'f> {
             id,
             log,
             bounds,
-            strip: content.strip(bounds.strip, cells),
-            content,
+            strip,
             skips_aborted: sheet.focus.group().reads_committed(),
             named: named.filter_map(|record| record.offset).collect(),
             high_watermark: partition.progress.end.unwrap_or(end),

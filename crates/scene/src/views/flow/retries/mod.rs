@@ -9,11 +9,11 @@ pub(super) use redrives::Redrives;
 pub(super) use row::names_width;
 pub(super) use topics::{SideTopic, side_topics};
 
-use super::Flow;
-use super::consumers::{Card, Line};
+use super::consumers::Card;
 use super::layout::Layout;
 use super::partitions::Row;
-use crate::drawing::{CaptionStyle, LogPicture, ReaderLine, Sheet};
+use super::{Flow, scale};
+use crate::drawing::{CaptionStyle, LogPicture, Sheet};
 use crate::rates::record_flow;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, path_along, symbols};
 use partitura_engine::apps::application::ConsumerRole;
@@ -24,19 +24,20 @@ use partitura_run::projections::system::Party;
 use row::SideRow;
 
 const TURN_RADIUS: f64 = 10.0;
+const LINE_WIDTH: f64 = 2.0;
 
 /// Where the failed records of a row come from.
-struct Origin {
+struct Origin<'c> {
     /// The points at which they leave their consumers. Each way ends at the same x.
     exits: Vec<Vec<Point>>,
-    /// The line on which they were read, unless it depends on their partition.
-    line: Option<ReaderLine>,
+    /// The consumer of each way, unless they are those of a retry topic.
+    cards: Vec<&'c Card>,
     /// Whether they pass the retry topics by, because the application does not retry a poison pill.
     skips_retries: bool,
 }
 
 /// Draws the rows of the retry topics and the DLQ (`topics`), and the lines on which failed records reach them. Returns
-/// the routes of a redrive.
+/// the routes of a redrive. `service` is where the consumers call for each record, if that is drawn.
 pub(super) fn draw(
     sheet: &mut Sheet,
     flow: &Flow,
@@ -44,7 +45,7 @@ pub(super) fn draw(
     topics: &[SideTopic],
     rows: &[Row],
     cards: &[Card],
-    lines: &[Line],
+    service: Option<Point>,
 ) -> Redrives {
     let side_rows = row::lay_out(sheet, flow, layout, topics);
     let redrives = Redrives::draw(sheet, flow, layout, rows, &side_rows);
@@ -68,7 +69,7 @@ pub(super) fn draw(
     let hides_retries = side_rows.len() < sheet.focus.group().side_roles().len();
     let mut origin = Origin {
         exits: if hides_retries { Vec::new() } else { exits },
-        line: None,
+        cards: active_cards.clone(),
         skips_retries: false,
     };
 
@@ -77,18 +78,41 @@ pub(super) fn draw(
         // Poison pills are not retried, so they come straight from the consumers.
         if row.topic.role == ConsumerRole::DeadLetter && has_only_poison_pills(sheet, &side_rows) {
             origin = Origin {
-                exits: exits_to_rail(),
-                line: None,
+                exits: match active_cards[..] {
+                    // A single card's way goes down between the strips and the cards, and so passes no other card.
+                    [only] if cards.len() == 1 => {
+                        let below = Point::new(only.rect.centre().x, side_rows[0].bounds.ribbon_y(0.0));
+                        let x = 0.75 * layout.strips.right() + 0.25 * layout.cards.x;
+                        vec![vec![
+                            Point::new(below.x, only.rect.bottom()),
+                            below,
+                            Point::new(x, below.y),
+                        ]]
+                    }
+                    _ => exits_to_rail(),
+                },
+                cards: active_cards.clone(),
                 skips_retries: true,
             };
         }
         let entrance = draw_failures(sheet, row, &origin);
         draw_log(sheet, flow, row);
-        follow(sheet, flow, row, &origin, lines, &entrance, &redrives);
+        follow(sheet, row, &origin, &entrance, &redrives);
+        if let Some((side, line)) = row.topic.shown.zip(row.line.as_ref()) {
+            sheet.follow_to_consumer(side.id, &row.strip, line, service);
+        }
+        // The consumer of a retry topic calls the same service.
+        if let Some(service) = service.filter(|_| row.topic.delay_us.is_some()) {
+            let call = Course::Horizontal(Point::new(row.card.right(), row.card.centre().y), service);
+            sheet.layer(
+                format!("{}-call", row.topic.id()),
+                vec![Ink::Edge.stroke(1.5).path(call.path())],
+            );
+        }
         row.draw_labels_and_card(sheet, layout);
         origin = Origin {
             exits: vec![vec![Point::new(row.card.centre().x, row.card.bottom())]],
-            line: row.line.clone(),
+            cards: Vec::new(),
             skips_retries: false,
         };
     }
@@ -121,8 +145,8 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
         Point::new(slot.centre().x, slot.y),
     ];
 
-    // Until a record has come to the topic, the line is thin, grey and dashed.
-    let is_used = row.topic.entered > 0;
+    // Until a record has come to the topic, and once the DLQ is redriven, the line is thin, grey and dashed.
+    let is_used = row.topic.entered > 0 && (row.topic.delay_us.is_some() || row.topic.waiting > 0);
     let ink = if !is_used {
         Ink::Edge
     } else if row.topic.role == ConsumerRole::DeadLetter {
@@ -130,11 +154,7 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
     } else {
         Ink::Warn
     };
-    let width = if is_used {
-        (0.08 * row.bounds.strip.h).clamp(2.0, 4.0)
-    } else {
-        1.2
-    };
+    let width = if is_used { LINE_WIDTH } else { 1.2 };
     let mut shapes = Vec::new();
     for (index, exit) in origin.exits.iter().enumerate() {
         // The first consumer draws the whole line. The others only join it.
@@ -147,7 +167,11 @@ fn draw_failures(sheet: &mut Sheet, row: &SideRow, origin: &Origin) -> Vec<Point
             Vec::from_iter(join)
         };
         let courses = Course::through(&[&exit[..], &onward].concat(), TURN_RADIUS);
-        shapes.push(ink.stroke(width).dashed_if(!is_used).path(path_along(&courses)));
+        let paint = ink
+            .stroke(width)
+            .dashed_if(!is_used)
+            .faded(if is_used { 0.5 } else { 1.0 });
+        shapes.push(paint.path(path_along(&courses)));
     }
     if let Some(side) = row.topic.shown {
         let courses = Course::through(&entrance, TURN_RADIUS);
@@ -190,44 +214,24 @@ fn forwarded(log: &Log, is_redrive: bool) -> impl Iterator<Item = (Micros, Recor
     })
 }
 
-/// Draws the followed records that come to the row's strip, or leave it.
-fn follow(
-    sheet: &mut Sheet,
-    flow: &Flow,
-    row: &SideRow,
-    origin: &Origin,
-    lines: &[Line],
-    entrance: &[Point],
-    redrives: &Redrives,
-) {
+/// Draws the followed records that come to the row's strip.
+fn follow(sheet: &mut Sheet, row: &SideRow, origin: &Origin, entrance: &[Point], redrives: &Redrives) {
     for leg in sheet.legs().into_iter().filter(|leg| leg.role == row.topic.role) {
         // Only legs that end in this log. `from` is the partition that the record was read from, if known.
         let Stop::Forwarded(from) = leg.stop else { continue };
-        // A record leaves the reader of the row above, or else the consumer of its partition in the shown group,
-        // which is group 0.
-        let of_partition = lines
-            .iter()
-            .find(|line| Some(line.partition) == from && line.group == 0);
-        let card_inlet = origin
-            .line
-            .as_ref()
-            .or(of_partition.map(|line| &line.line))
-            .map(ReaderLine::end);
-
-        // A redriven record follows the line of the redrive. Any other comes down the rail, the vertical line that
-        // leads from the consumers to `entrance`.
+        // A redriven record follows the line of the redrive. Any other leaves the consumer of its partition, or that of
+        // the row above.
         let mut route = redrives.route(leg.partition.index);
         if route.is_empty() || sheet.focus.group().application.redrives_to() != leg.role {
-            let to_rail = card_inlet
-                .zip(entrance.first())
-                .map(|(card_inlet, rail)| [card_inlet, Point::new(rail.x, card_inlet.y)]);
-            route = to_rail.into_iter().flatten().chain(entrance.iter().copied()).collect();
+            let owner = origin
+                .cards
+                .iter()
+                .position(|card| from.is_some_and(|index| card.reads(index)));
+            let exit = origin.exits.get(owner.unwrap_or(0));
+            route = exit.into_iter().flatten().chain(entrance).copied().collect();
         }
-        sheet.follow(leg, route, row.next_slot(), row.topic.instance(), flow.names_keys);
-    }
-    // The legs from this log to its reader.
-    if let Some((side, line)) = row.topic.shown.zip(row.line.as_ref()) {
-        sheet.follow_to_consumer(side.id, &row.strip, line, flow.names_keys);
+        let shows_key = true;
+        sheet.follow(leg, route, row.strip.next_cell(), row.topic.instance(), shows_key);
     }
 }
 
@@ -252,19 +256,21 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
         ..LogPicture::new(&id, side.log, &row.strip)
     });
 
-    sheet.count_backlog(
-        &id,
-        &row.strip,
-        side.next,
-        side.waiting,
-        if is_alarming { Ink::Bad } else { Ink::Text },
-    );
+    let symptom = is_alarming.then_some(Ink::Bad);
+    if row.strip.squares.is_some() {
+        let number = scale::lag_number(sheet, &row.strip, row.bounds.strip, side.waiting, symptom);
+        sheet.layer(format!("{id}-lag"), vec![number]);
+    } else {
+        sheet.count_backlog(&id, &row.strip, side.next, side.waiting, symptom.unwrap_or(Ink::Text));
+    }
     if let Some(line) = &row.line {
-        let width = (0.08 * row.bounds.strip.h).clamp(2.0, 4.0);
-        sheet.layer(format!("{id}-line"), vec![line.live(width), line.cursor(Ink::Text)]);
+        sheet.layer(
+            format!("{id}-line"),
+            vec![line.live(LINE_WIDTH), line.cursor(Ink::Text)],
+        );
         if let Some(read) = record_flow(sheet.run, Party::Group(sheet.focus.group), side.id) {
             // The records that were just read travel along the line. The strip has only one reader, number 0.
-            sheet.copies(line, width, read, topic.instance(), 0);
+            sheet.copies(line, LINE_WIDTH, read, topic.instance(), 0);
         }
     }
 }

@@ -1,14 +1,14 @@
 //! The row of a retry topic or the DLQ: its name, its strip, and the card of its reader.
 
 use super::topics::SideTopic;
-use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord, StripContent};
+use crate::drawing::{Click, ConsumerLook, ReaderLine, RowBounds, Sheet, StoredRecord};
 use crate::rates::record_flow;
 use crate::target::Target;
 use crate::views::flow::layout::Layout;
-use crate::views::flow::{Flow, consumers};
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, Strip};
+use crate::views::flow::{Flow, consumers, scale};
+use partitura_draw::{Ink, Label, Pitch, Placement, Point, Rect, Shape, Strip, around, symbols};
 use partitura_engine::apps::application::ConsumerRole;
-use partitura_engine::base::Offset;
+use partitura_engine::base::{Offset, SECOND};
 use partitura_format::{counted, grouped, time_exact};
 use partitura_run::legs::{Leg, Stop};
 use partitura_run::projections::system::Party;
@@ -37,20 +37,30 @@ pub(super) fn lay_out<'t>(
     layout: &Layout,
     topics: &'t [SideTopic],
 ) -> Vec<SideRow<'t>> {
-    let row = |(topic, &bounds): (&'t SideTopic, &RowBounds)| {
+    let row = |(topic, bounds): (&'t SideTopic, &RowBounds)| {
+        let mut bounds = *bounds;
         let written = topic
             .shown
             .and_then(|side| record_flow(sheet.run, Party::Output(sheet.focus.group), side.id));
         let per_s = written.map_or(0.0, |written| written.per_s(sheet.now));
         let end = topic.shown.map_or(Offset::ZERO, |side| side.log.end());
         let next = topic.shown.map_or(Offset::ZERO, |side| side.next.min(end));
-        let content = StripContent {
-            offsets: topic.shown.map_or(Offset::ZERO, |side| side.log.start())..end,
-            cursor: Some(next),
-            per_s,
+        let start = topic.shown.map_or(Offset::ZERO, |side| side.log.start());
+        // A few failures keep their tiles beside a topic of squares.
+        let strip = match layout.scale {
+            Some(scale) if scale::outgrows_tiles(sheet, &topic.id(), topic.backlog(), per_s / 2.0) => {
+                bounds = RowBounds::with_strip(bounds.all, scale.squares.height() + scale::PADDING, 0.55);
+                scale.strip(bounds.strip, start..end, next)
+            }
+            _ => {
+                let cell_width = sheet.cell_width(bounds.strip, end, flow.names_keys);
+                Strip::new(
+                    bounds.strip,
+                    Pitch::of_cells(bounds.strip.w, cell_width),
+                    start.0..end.0,
+                )
+            }
         };
-        let cell_width = sheet.cell_width(bounds.strip, end, flow.names_keys);
-        let strip = sheet.strip(topic.id(), bounds.strip, cell_width, &content);
 
         let top = bounds.ribbon_y(0.0) + CARD_GAP;
         let height = (bounds.all.bottom() - top).min(consumers::max_height(sheet));
@@ -120,21 +130,10 @@ impl SideRow<'_> {
         let rise = (0.62 * sheet.font).min(self.bounds.all.h / 4.0);
         let mut shapes = vec![Shape::Text(name(sheet, topic, right, y - rise))];
 
-        // Only a retry topic has a delay, and a clock left of its note. The note is the first variant that fits.
         let (ink, texts) = self.notes();
-        let clock_width = if topic.delay_us.is_some() {
-            1.2 * sheet.font
-        } else {
-            0.0
-        };
-        let mut notes = texts
-            .into_iter()
-            .map(|text| sheet.text(right, y + rise, ink, text).end());
-        if let Some(note) = notes.find(|note| note.width() + clock_width <= right) {
-            let centre = Point::new(note.bounds().x - 0.6 * sheet.font, y + rise);
-            shapes.extend(self.clock(sheet, centre));
-            shapes.push(Shape::Text(note));
-        }
+        let note = sheet.text(right, y + rise, ink, "").end().fitting(&texts, right);
+        shapes.extend(note.map(Shape::Text));
+        shapes.extend(self.backoff(sheet));
 
         // Only a topic with a reader has a line and a card.
         if self.line.is_some() {
@@ -158,7 +157,7 @@ impl SideRow<'_> {
 
         let bounds = Rect {
             x: layout.keys.x,
-            w: self.strip.rect.right() - layout.keys.x,
+            w: self.bounds.strip.right() - layout.keys.x,
             ..self.strip.rect
         };
         let click = Click::on(match topic.delay_us {
@@ -178,7 +177,7 @@ impl SideRow<'_> {
         let in_partition = |text: &str| shown.map(|side| format!("{text} · P{}", side.id.index));
         // A retry topic shows its delay. The DLQ has none, and shows its dead letters.
         let (ink, text) = match topic.delay_us {
-            Some(delay_us) => (Ink::Soft, time_exact(delay_us)),
+            Some(delay_us) => (Ink::Soft, format!("waits {}", time_exact(delay_us))),
             None if topic.waiting == 0 => (Ink::Soft, "DLQ".to_owned()),
             // The strip shows one partition, and others have dead letters too.
             None if let Some(side) = shown.filter(|side| side.waiting < topic.waiting) => {
@@ -193,28 +192,30 @@ impl SideRow<'_> {
         (ink, in_partition(&text).into_iter().chain([text]).collect())
     }
 
-    /// Draws the clock of a retry topic. Its face shows how much of the delay the first record has left.
-    fn clock(&self, sheet: &Sheet, centre: Point) -> Vec<Shape> {
-        let Some(delay_us) = self.topic.delay_us else {
-            return Vec::new();
-        };
-        let radius = 0.42 * sheet.font;
-        let first = self.topic.shown.and_then(|side| StoredRecord::at(side.log, side.next));
-        let Some(first) = first else {
-            // No record waits, so the clock only has hands.
-            let hands = PathData::scaled_lines(centre, radius, &[(0.0, -0.6), (0.0, 0.0), (0.45, 0.25)]);
-            return vec![
-                Ink::Soft.stroke(1.3).circle(centre, radius),
-                Ink::Soft.stroke(1.3).path(hands),
-            ];
-        };
+    /// Draws the backoff of the first record in a retry topic, as a ring that runs down beside the records.
+    fn backoff(&self, sheet: &mut Sheet) -> Option<Shape> {
+        let (side, delay_us) = self.topic.shown.zip(self.topic.delay_us)?;
+        let first = StoredRecord::at(side.log, side.next)?;
+        let left_us = (first.sent_us + delay_us).checked_sub(sheet.now)?;
 
-        let share_left = (first.sent_us + delay_us).saturating_sub(sheet.now) as f64 / delay_us.max(1) as f64;
-        let mut sector = PathData::arc(centre, radius, share_left);
-        sector.line_to(centre.x, centre.y);
-        vec![
-            Ink::Warn.stroke(1.5).circle(centre, radius),
-            Ink::Warn.fill().path(sector.closed()),
-        ]
+        let slot = self.strip.next_cell();
+        let radius = (0.46 * self.strip.rect.h).min(1.6 * sheet.font);
+        // The ring leaves space for the crosses of the record before it.
+        let x = (slot.x + 1.5 * radius).min(self.bounds.strip.right() - radius);
+        let centre = Point::new(x, self.strip.rect.centre().y);
+        sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
+
+        let mut shapes = vec![Ink::Paper.fill().circle(centre, radius)];
+        shapes.extend(symbols::ring(
+            centre,
+            radius,
+            left_us as f64 / delay_us.max(1) as f64,
+            Ink::Warn,
+        ));
+        let seconds = sheet.text(x, centre.y, Ink::Text, left_us.div_ceil(SECOND).to_string());
+        if seconds.width() < 1.2 * radius && radius >= 0.8 * sheet.font {
+            shapes.push(Shape::Text(seconds.strong().middle()));
+        }
+        Some(Shape::group("backoff", Placement::Layout, shapes))
     }
 }

@@ -38,6 +38,11 @@ impl SideTopic<'_> {
         }
     }
 
+    /// The number of offsets from the cursor of the drawn partition to its end.
+    pub(in crate::views::flow) fn backlog(&self) -> u64 {
+        self.shown.map_or(0, |side| side.log.end().since(side.next).offsets())
+    }
+
     /// The instance of the topic's tiles.
     pub(super) fn instance(&self) -> u16 {
         match self.role {

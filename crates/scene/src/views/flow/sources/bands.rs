@@ -8,7 +8,7 @@ use crate::views::flow::layout::Layout;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_format::counted;
 use partitura_lesson::Target;
-use partitura_run::projections::traffic::{Route, RouteKey};
+use partitura_run::projections::traffic::{Route, RouteKey, Routes};
 use tiny_sort::stable::sort_by_key;
 
 /// The highest playback speed at which the eye can follow the sticky partitioner from row to row.
@@ -27,6 +27,15 @@ pub(super) struct Source {
     pub(super) is_producer: bool,
     /// The source's bands, in the order of their keys, so that the hash visibly scatters the salts.
     pub(super) bands: Vec<Band>,
+}
+
+impl Source {
+    /// The keys of the bands, each once. Each has its own line through the hash.
+    pub(super) fn keys(&self) -> Vec<RouteKey> {
+        let mut keys = Vec::from_iter(self.bands.iter().map(|band| band.key));
+        keys.dedup();
+        keys
+    }
 }
 
 /// The records of a source that have one key, and go to one row.
@@ -51,6 +60,9 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
     } else {
         (Vec::new(), 0)
     };
+    for subject in &subjects {
+        salt(sheet, flow, *subject, &mut routes);
+    }
 
     // Routes without a source or a row of their own merge into one band.
     let row_of = |partition| {
@@ -146,6 +158,37 @@ fn add_coming_routes(sheet: &Sheet, flow: &Flow, routes: &mut Vec<Route>) {
                 per_s: 0.0,
             });
         }
+    }
+}
+
+/// If the key rule salts `subject`, gives it one route for each salt, and no other. The measured routes lag behind a
+/// change of the rule.
+fn salt(sheet: &Sheet, flow: &Flow, subject: KeyId, routes: &mut Vec<Route>) {
+    let rule = sheet.focus.key_rule();
+    let is_own = |route: &Route| route.subject == Some(subject);
+    if rule.keys_per_subject() > Routes::PARTS || !routes.iter().any(is_own) {
+        return;
+    }
+    let keys = rule.salted_keys(sheet.shown.palette.text(subject));
+    let total_per_s: f64 = routes
+        .iter()
+        .filter(|route| is_own(route))
+        .map(|route| route.per_s)
+        .sum();
+    let route = |key: &String| {
+        Some(Route {
+            subject: Some(subject),
+            key: RouteKey::Part(sheet.focus.dictionary().find_key(key)?),
+            partition: partition_of(sheet, flow, key, flow.view.routing.partitions)?,
+            per_s: total_per_s / keys.len() as f64,
+        })
+    };
+    // Producers that hash in several ways, or not at all, keep their measured routes.
+    let is_predictable = partitioners(sheet, flow).len() == 1 && !sheet.focus.topic().producer.partitioner_ignore_keys;
+    let salted: Option<Vec<Route>> = keys.iter().map(route).collect();
+    if let Some(salted) = salted.filter(|salted| is_predictable && !salted.is_empty()) {
+        routes.retain(|route| !is_own(route));
+        routes.extend(salted);
     }
 }
 

@@ -2,9 +2,11 @@
 
 mod backlog;
 mod bands;
+mod gate;
 mod keys;
 mod partitioner;
 mod ribbons;
+mod salt;
 
 pub(super) use keys::names_width;
 pub(super) use partitioner::{first_partitions, is_keyless, newest_key, partition_by, partition_of, partitioners};
@@ -21,10 +23,10 @@ use crate::target::Target;
 /// Draws the ribbons, either from the producers' card or from the keys through the hash, and returns them.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]) -> Ribbons {
     let sources = bands::sources(sheet, flow, layout);
-    let mut ribbons = Ribbons::new(sheet, flow, layout, rows, &sources);
+    let keys = flow.has_keys.then(|| keys::lay_out(sheet, layout, &sources));
+    let ribbons = Ribbons::new(sheet, flow, layout, rows, &sources, keys.as_ref());
     if let Some(card) = &layout.producers {
-        ribbons.hang_from(card, layout);
-        ribbons.draw(sheet, flow, &sources);
+        ribbons.draw(sheet, flow, rows, &sources);
 
         let symptom = flow
             .symptoms
@@ -40,13 +42,13 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]
             description,
             Click::on(Target::Producers),
         );
-    } else {
-        let key_rows = keys::lay_out(sheet, layout, &sources, &ribbons);
-        ribbons.pass_the_hash(sheet, layout, &sources, &key_rows);
-        ribbons.draw(sheet, flow, &sources);
-        keys::draw(sheet, flow, layout, &sources, &key_rows, &ribbons);
+    } else if let Some(keys) = &keys {
+        gate::draw_box(sheet, flow, layout);
+        ribbons.draw(sheet, flow, rows, &sources);
+        keys::draw(sheet, layout, &sources, keys, &ribbons);
+        gate::draw_results(sheet, flow, layout, &sources, keys, &ribbons);
         // The way of the key that the user has typed, if any.
-        keys::draw_typed(sheet, flow, layout, rows, &key_rows, &ribbons);
+        keys::draw_typed(sheet, flow, layout, rows, keys, &ribbons);
     }
     backlog::draw(sheet, flow, layout);
     ribbons

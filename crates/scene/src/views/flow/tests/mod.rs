@@ -4,6 +4,7 @@ mod agreement;
 mod lessons;
 mod motion;
 mod quantities;
+mod scale;
 
 use crate::choices::{Choices, ClientsPicture};
 use crate::drawing::Drawing;
@@ -35,19 +36,41 @@ struct Stroke {
     end: Point,
 }
 
+fn stroke(shape: &Shape) -> Option<Stroke> {
+    let Shape::Painted(Outline::Path(path), paint) = shape else {
+        return None;
+    };
+    Some(Stroke {
+        width: paint.stroke?.1,
+        start: path.start()?,
+        end: path.end()?,
+    })
+}
+
 /// Returns the lines in the layers whose id begins with `prefix`.
 fn strokes(picture: &Drawing, prefix: &str) -> Vec<Stroke> {
-    let stroke = |shape: &Shape| {
-        let Shape::Painted(Outline::Path(path), paint) = shape else {
-            return None;
-        };
+    picture.shapes_of(prefix).iter().filter_map(stroke).collect()
+}
+
+/// Returns the ribbons of the source `index`, each from its key to its strip.
+fn ribbons(picture: &Drawing, index: usize) -> Vec<Stroke> {
+    let layer = picture
+        .layers
+        .iter()
+        .find(|layer| layer.id == format!("ribbons-{index}"));
+    let whole = |ribbon: &Shape| {
+        let parts = Vec::from_iter(partitura_draw::ungrouped([ribbon]).iter().filter_map(stroke));
+        let start = parts.first()?.start;
         Some(Stroke {
-            width: paint.stroke?.1,
-            start: path.start()?,
-            end: path.end()?,
+            start,
+            ..*parts.last()?
         })
     };
-    picture.shapes_of(prefix).iter().filter_map(stroke).collect()
+    layer
+        .into_iter()
+        .flat_map(|layer| &layer.shapes)
+        .filter_map(whole)
+        .collect()
 }
 
 /// Whether a line ends on the strip `id`.

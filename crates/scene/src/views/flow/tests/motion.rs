@@ -144,7 +144,7 @@ fn each_dot_is_on_a_way_that_records_take() {
     let playback = open_step("hot-partition;rate=1000;processing.ms=2;partitions=4", 2, 12 * SECOND);
     let picture = picture(&playback);
     let dots = picture.dots();
-    assert!((15..100).contains(&dots.len()), "{}", dots.len());
+    assert!((15..220).contains(&dots.len()), "{}", dots.len());
 
     // No key goes to P2.
     let strip = picture.log("lane-2").rect.inset(-6.0);
@@ -158,7 +158,7 @@ fn a_ribbon_ends_at_a_partition_of_its_key_while_the_keys_change() {
     watch(open(link, 3 * SECOND), 12 * SECOND, 100_000, |picture| {
         let keys = picture.hotspots.iter().filter(|hotspot| hotspot.id.starts_with("key-"));
         for (index, key) in keys.enumerate() {
-            for ribbon in strokes(picture, &format!("ribbons-{index}")) {
+            for ribbon in ribbons(picture, index) {
                 let is_goal = |index: &u16| ends_on(picture, &ribbon, &format!("lane-{index}"));
                 let mut goals = (0..picture.logs.len() as u16).filter(is_goal);
                 assert!(

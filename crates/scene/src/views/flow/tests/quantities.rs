@@ -1,4 +1,4 @@
-//! A rate is a width, and a lag is a length.
+//! The widths, lengths and numbers of the picture are those of the run.
 
 use super::*;
 use partitura_draw::RecordLook;
@@ -25,10 +25,7 @@ fn a_lag_is_as_long_as_its_number() {
         let picture = picture(&playback);
         let lag = playback.run().focus().view().partitions[2].progress.waiting;
         assert!(
-            picture
-                .texts()
-                .iter()
-                .any(|text| text.replace(' ', "") == format!("lag{lag}")),
+            picture.says(&partitura_format::compact_down(lag)),
             "{lag}: {:?}",
             picture.texts()
         );
@@ -45,7 +42,7 @@ fn nothing_leaves_a_partition_without_a_reader() {
         "empty-cluster;rate=220;processing.ms=8;keys=hot:80;@10=consumers:0",
         14 * SECOND,
     );
-    assert_eq!(numbers(&picture(&playback), " a second out").into_iter().max(), Some(0));
+    assert_eq!(numbers(&picture(&playback), "/s out").into_iter().max(), Some(0));
 }
 
 #[test]
@@ -53,32 +50,23 @@ fn the_rate_into_a_hot_partition_stands_against_the_rate_out() {
     let playback = open_step("hot-partition", 2, 15 * SECOND);
     let picture = picture(&playback);
     let hot = &playback.run().focus().view().partitions[2];
+    assert_eq!(numbers(&picture, "/s in"), [hot.progress.rates.in_per_s.round() as u64]);
     assert_eq!(
-        numbers(&picture, " a second in"),
-        [hot.progress.rates.in_per_s.round() as u64]
-    );
-    assert_eq!(
-        numbers(&picture, " a second out"),
+        numbers(&picture, "/s out"),
         [hot.progress.rates.out_per_s.round() as u64]
     );
-
-    let ribbons = Vec::from_iter(
-        strokes(&picture, "ribbons-")
-            .into_iter()
-            .filter(|one| ends_on(&picture, one, "lane-2")),
-    );
-    assert!(width(&ribbons) > 1.2 * strokes(&picture, "lines-2")[0].width);
 }
 
 #[test]
 fn a_salt_splits_a_ribbon_and_keeps_its_share() {
+    let mut widths = Vec::new();
     for (seconds, count) in [(17, 1), (30, 3)] {
         let picture = picture(&open(BUSY, seconds * SECOND));
-        let book = strokes(&picture, "ribbons-0");
-        let share = width(&book) / width(&strokes(&picture, "ribbons-"));
+        let book = ribbons(&picture, 0);
         assert_eq!(book.len(), count);
-        assert!((share - 0.7).abs() < 0.08, "{share}");
+        widths.push(width(&book));
     }
+    assert!((widths[0] / widths[1] - 1.0).abs() < 0.15, "{widths:?}");
 }
 
 #[test]
@@ -105,6 +93,23 @@ fn the_hash_is_that_of_the_salted_key() {
         key.starts_with("book#") && chain.ends_with(&format!("P{}.", partition_of(key, 3))),
         "{chain}"
     );
+}
+
+#[test]
+fn each_salted_key_has_its_hash_and_its_remainder_on_its_way() {
+    let picture = picture(&open_step("salting", 2, 28 * SECOND));
+    let labels = partitura_draw::ungrouped(&picture.labels);
+    for (key, ribbon) in ["book#0", "book#1", "book#2"].into_iter().zip(ribbons(&picture, 0)) {
+        let hash = partitura_engine::base::murmur2::murmur2(key.as_bytes()) & i32::MAX;
+        assert!(picture.says(&partitura_format::grouped(hash as u64)), "{key}");
+        let remainder = partition_of(key, 3).to_string();
+        assert!(ends_on(&picture, &ribbon, &format!("lane-{remainder}")));
+        assert!(
+            labels
+                .iter()
+                .any(|shape| matches!(shape, Shape::Text(label) if label.text == remainder))
+        );
+    }
 }
 
 #[test]
@@ -235,7 +240,7 @@ fn records_that_retention_has_deleted_do_not_count_as_uncommitted() {
     let link = format!("empty-cluster;rate=20;{retention};log.initial.task.delay.ms=0;@5=crash:c1");
     let playback = open(&link, 25 * SECOND);
     let picture = picture(&playback);
-    let oldest = picture.log("lane-0").cells.iter().map(|cell| cell.0.offset).min();
+    let oldest = picture.log("lane-0").squares.iter().map(|square| square.0.offset).min();
     assert!(playback.run().focus().view().partitions[0].progress.committed < oldest);
     assert_eq!(numbers(&picture, " not committed"), [0_u64; 0]);
     assert!(!picture.hotspot("lane-0").description.contains("not committed"));

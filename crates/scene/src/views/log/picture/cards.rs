@@ -83,7 +83,13 @@ fn draw_wire(sheet: &mut Sheet, writer: &LogWriter, from: Point, log: &PlacedLog
     // The wire runs to a point just above the end of the lane, and from there turns down into the centre of the slot.
     let above = Point::new(log.lane.right(), log.lane.y - 0.4 * log.line);
     let shift_from_centre = 0.0;
-    let onward = turn_into(above, slot, shift_from_centre);
+    let onward = turn_into(
+        above,
+        Rect {
+            x: slot.x + shift_from_centre,
+            ..slot
+        },
+    );
     let mut wire = path_along(&[vec![Course::Horizontal(from, above)], onward].concat());
     let tip = Point::new(slot.centre().x, slot.y);
     wire.add_arrow(Point::new(tip.x, above.y), tip, 5.0);

@@ -1,0 +1,224 @@
+//! Decides whether the logs have tiles or squares, and how large a square is. Also draws the axis.
+//!
+//! **Invariant:** while a run plays, tiles turn into squares at most once, and a square never stands for fewer records than
+//! before. In a lesson, the area of a record depends only on the lesson and on the size of the picture.
+
+use super::layout::Layout;
+use super::partitions::Row;
+use super::retries::SideTopic;
+use super::{Flow, sources};
+use crate::drawing::{CaptionStyle, Sheet};
+use partitura_draw::{Ink, Rect, Shape, Squares, Strip};
+use partitura_engine::base::{Offset, OffsetSpan};
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_format::{compact_down, grouped};
+use partitura_lesson::{Detail, ViewId};
+use std::ops::Range;
+
+/// The longest backlog that tiles can show, and the most tiles that may scroll by in a second on the screen.
+const MAX_TILES_WAITING: u64 = 8;
+const MAX_TILES_PER_S: f64 = 4.0;
+/// The most squares that may arrive in a second on the screen.
+const MAX_SQUARES_PER_S: f64 = 250.0;
+/// The lag that the axis holds at first unless the lesson states one, in a narrow and in a wide picture.
+const NARROW_AXIS: u64 = 150;
+const WIDE_AXIS: u64 = 300;
+/// The factor by which a square stands for more records once a backlog has outgrown the axis.
+const STEP: u64 = 10;
+/// The time on the screen for which such a step is announced, in milliseconds.
+const ANNOUNCED_MS: f64 = 4_000.0;
+/// The share of a strip that lies left of the cursor, and the same in a picture that is about what has been read.
+const READ_SHARE: f64 = 0.13;
+const READ_SHARE_WITH_COMMITS: f64 = 0.26;
+/// The most height of the squares, as a share of their row's. The rest is for the lines above and below.
+const HEIGHT_SHARE: f64 = 0.64;
+/// The space between the squares and the edges of their strip, above and below together.
+pub(super) const PADDING: f64 = 3.0;
+
+/// The scale that all strips of squares share.
+#[derive(Clone, Copy)]
+pub(super) struct Scale {
+    pub(super) squares: Squares,
+    /// The width of a strip, and of its part right of the cursor.
+    width: f64,
+    room: f64,
+    /// The side of a named record's tile.
+    tile: f64,
+}
+
+/// Returns the most records that lie between a cursor and the end of its log.
+fn longest_backlog(sheet: &Sheet, flow: &Flow, side_topics: &[SideTopic]) -> u64 {
+    let of_partition = |partition: &PartitionView| {
+        let log = sheet.focus.log_of(flow.topic.partition_at(partition.index));
+        let next = partition.progress.next.filter(|_| partition.progress.has_started());
+        // This counts offsets, because markers and uncommitted records have squares, too.
+        let offsets = log.zip(next).map(|(log, next)| log.end().since(next.max(log.start())));
+        offsets.map_or(partition.progress.waiting, OffsetSpan::offsets)
+    };
+    let of_group = |view: &ClusterView| view.partitions.iter().map(of_partition).max();
+    let of_topic = match &flow.share_group {
+        Some(group) => group.partitions.iter().map(|state| state.lag).max(),
+        None => flow.groups.iter().filter_map(|group| of_group(&group.view)).max(),
+    };
+    let of_sides = side_topics.iter().map(SideTopic::backlog);
+    of_sides.chain(of_topic).max().unwrap_or(0)
+}
+
+/// Whether the records of the topic are drawn as squares.
+pub(super) fn has_squares(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]) -> bool {
+    if sheet.run.scenario().lag_axis.is_some() {
+        return !sheet.style.details.is_chosen(Detail::Offsets);
+    }
+    // The configured rate is steady. A few records in a row raise the measured one, so only half of that counts.
+    let partitions = &flow.view.partitions;
+    let configured = f64::from(sheet.focus.rate().max(sheet.run.coming_rate())) / partitions.len() as f64;
+    let measured = partitions.iter().map(|partition| partition.sent_per_s / 2).max();
+    let per_s = configured.max(measured.unwrap_or(0).into());
+    let backlog = longest_backlog(sheet, flow, side_topics);
+    outgrows_tiles(sheet, "topic", backlog, per_s)
+}
+
+/// Whether the log `part` has had too long a backlog for tiles, or has got too many records in a second.
+pub(super) fn outgrows_tiles(sheet: &mut Sheet, part: &str, backlog: u64, per_s: f64) -> bool {
+    let is_too_much = backlog > MAX_TILES_WAITING || per_s * sheet.speed > MAX_TILES_PER_S;
+    sheet.state.highest(("has squares", part), is_too_much.into()) > 0.0
+}
+
+/// Returns the width and the height that a backlog has in each step of a lesson, whatever else the step draws.
+fn space_in_lesson(sheet: &Sheet, side_topics: usize) -> (f64, f64) {
+    use Detail::{Commits, Effects, Hash, Keys, Order, Service, Sum};
+    let steps = sheet.run.scenario().steps.iter();
+    let steps = steps.filter(|step| step.view == Some(ViewId::Flow.name()) && !step.details.has(Detail::Offsets));
+    let draws_any = |details: &[Detail]| {
+        let mut steps = steps.clone();
+        steps.any(|step| details.iter().any(|detail| step.details.has(*detail)))
+    };
+    // The shares of the picture's width are measured from the layout.
+    let keys_share = if draws_any(&[Keys, Hash]) { 0.2 } else { 0.0 };
+    let output_share = if draws_any(&[Effects, Order, Service, Sum]) {
+        0.15
+    } else {
+        0.0
+    };
+    let commits_share = if draws_any(&[Commits]) { 0.05 } else { 0.0 };
+    let share = f64::max(0.46 - keys_share - output_share - commits_share, 0.2);
+    let (width, height) = sheet.size;
+    // A phone's picture is higher while its clip plays, which must not change the scale.
+    let height = if sheet.is_narrow() { 0.6 * width } else { height };
+    let rows = usize::from(sources::first_partitions(sheet)) + side_topics;
+    let row_height = (height - 3.5 * sheet.font) / rows as f64;
+    (share * width, HEIGHT_SHARE * row_height - PADDING)
+}
+
+impl Scale {
+    /// Chooses the scale for rows of the size of `row`.
+    pub(super) fn new(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic], row: Rect) -> Self {
+        let width = row.w - number_width(sheet);
+        let read_share = if sheet.style.details.is_chosen(Detail::Commits) {
+            READ_SHARE_WITH_COMMITS
+        } else {
+            READ_SHARE
+        };
+        let room = (1.0 - read_share) * width;
+        let height = HEIGHT_SHARE * row.h - PADDING;
+
+        let stated_axis = sheet.run.scenario().lag_axis;
+        let is_stated = stated_axis.is_some() && sheet.style.is_simplified;
+        let (for_width, for_height) = if is_stated {
+            space_in_lesson(sheet, side_topics.len())
+        } else {
+            (room, height)
+        };
+        let axis = stated_axis.unwrap_or(if sheet.is_narrow() { NARROW_AXIS } else { WIDE_AXIS });
+        let mut squares = Squares::to_hold(axis, for_width, for_height).within(height);
+
+        // A lesson's axis is chosen for its rate, too.
+        let per_s = if is_stated {
+            0.0
+        } else {
+            f64::from(sheet.focus.rate()) * sheet.speed
+        };
+        let backlog = longest_backlog(sheet, flow, side_topics);
+        squares.records = sheet.state.highest("records per square", squares.records as f64) as u64;
+        while backlog > squares.capacity(room) || per_s / squares.records as f64 > MAX_SQUARES_PER_S {
+            squares.records *= STEP;
+        }
+        sheet.state.highest("records per square", squares.records as f64);
+        Self {
+            squares,
+            width,
+            room,
+            tile: (1.8 * sheet.font).min(squares.height()).max(1.1 * sheet.font),
+        }
+    }
+
+    /// Lays out the `offsets` of a log in `lane`, with the axis beginning at `cursor`.
+    pub(super) fn strip(&self, lane: Rect, offsets: Range<Offset>, cursor: Offset) -> Strip {
+        let rect = Rect { w: self.width, ..lane };
+        let offsets = offsets.start.0..offsets.end.0;
+        Strip::of_squares(rect, self.squares, offsets, cursor.0, self.room, self.tile)
+    }
+}
+
+/// The width that the lag of a row takes, right of its strip.
+fn number_width(sheet: &Sheet) -> f64 {
+    sheet.font * if sheet.is_narrow() { 2.7 } else { 4.3 }
+}
+
+/// Labels the axis above the first of `rows`, and says what a square stands for.
+pub(super) fn draw_axis(sheet: &mut Sheet, layout: &Layout, rows: &[Row]) {
+    let Some((strip, squares)) = rows.first().and_then(|row| Some((&row.strip, row.strip.squares?))) else {
+        return;
+    };
+    let y = layout.axis.centre().y;
+    let heading = sheet.text(strip.rect.right() + 6.0, y, Ink::Faint, "lag");
+    sheet.layer("axis", vec![Shape::Text(heading)]);
+
+    let is_news = sheet.state.ms_since_change("scale", squares.records as f64) < ANNOUNCED_MS;
+    if squares.records > 1 {
+        let count = grouped(squares.records);
+        sheet.say(format!("One square is {count} records."));
+        let (style, ink) = if is_news {
+            (CaptionStyle::Filled, Ink::Focus)
+        } else {
+            (CaptionStyle::Plain, Ink::Soft)
+        };
+        // The note stands left of the axis if there is space, and otherwise in place of its last numbers.
+        let texts = [
+            format!("one square is {count} records"),
+            format!("■ = {count} records"),
+            format!("■ = {count}"),
+        ];
+        let note = |right: f64, width: f64| sheet.text(right, y, ink, "").strong().end().fitting(&texts, width);
+        let on_the_left = note(strip.rect.x, strip.rect.x - layout.keys.x).filter(|_| layout.producers.is_none());
+        let variants = on_the_left
+            .into_iter()
+            .chain(note(strip.rect.right() - 6.0, 0.62 * strip.rect.w));
+        let variants = Vec::from_iter(variants);
+        sheet.caption(style, variants);
+    }
+    for (records, x) in strip.ticks() {
+        let label = sheet.text(x, y, Ink::Faint, compact_down(records)).middle();
+        if label.bounds().right() < strip.rect.right() {
+            sheet.caption(CaptionStyle::Plain, [label]);
+        }
+    }
+}
+
+/// Writes the lag of a log as a large number between its `strip` and the end of its `lane`.
+pub(super) fn lag_number(sheet: &Sheet, strip: &Strip, lane: Rect, lag: u64, symptom: Option<Ink>) -> Shape {
+    let left = strip.rect.right() + 6.0;
+    let text = if lag < 1_000 {
+        lag.to_string()
+    } else {
+        compact_down(lag)
+    };
+    let stands_out = symptom.is_some() || lag > MAX_TILES_WAITING;
+    // The size leaves space for three digits, so that it stays the same while they count up.
+    let widest = sheet.text(0.0, 0.0, Ink::Text, format!("{text:3}")).strong().width();
+    let size = (sheet.font * (lane.right() - left) / widest).min(lane.h + 4.0);
+    let size = size.max(sheet.min_font);
+    let label = sheet.text(left, 0.0, Ink::Text, text).strong_if(stands_out);
+    let ink = symptom.unwrap_or(if stands_out { Ink::Text } else { Ink::Faint });
+    ink.text(label.size(size).at(left, lane.centre().y + 0.36 * size))
+}
