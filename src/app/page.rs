@@ -65,6 +65,7 @@ pub(super) fn Page() -> Html {
             class="page"
             data-mode={if is_lesson { "lesson" } else { "lab" }}
             data-question={caption::has_question(&page.playback).then_some("")}
+            data-watching={caption::is_watching(&page.playback).then_some("")}
             data-stage={is_stage.then_some("")}
             data-timeline={has_timeline.then_some("")}
             data-draw={page.playback.details().map(|details| details.to_string())}

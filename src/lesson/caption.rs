@@ -71,6 +71,12 @@ pub fn has_question(playback: &Playback) -> bool {
     playback.step().is_some_and(|step| step.ask.is_some()) && !playback.is_at_summary()
 }
 
+/// Returns whether the reader has answered, and the clip has not ended. A phone then gives the picture the space of the
+/// answers.
+pub fn is_watching(playback: &Playback) -> bool {
+    has_question(playback) && !playback.is_asking() && !playback.is_clip_over() && playback.control_use().is_none()
+}
+
 /// Returns the status line of the left run, or a default text if there is nothing to report.
 pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
     match StatusLine::from_playback(playback, Side::Left, symptoms) {
