@@ -414,6 +414,27 @@ fn the_next_action_ends_the_holds_of_a_salt() {
 }
 
 #[test]
+fn the_records_that_wait_in_the_producer_have_the_colours_with_which_they_are_stored() {
+    let fills = |shapes: Vec<Shape>| {
+        let inks = shapes.into_iter().filter_map(|shape| shape.inks()[0]);
+        Vec::from_iter(inks.filter(|ink| matches!(ink, Ink::Key(_))))
+    };
+    let mut film = Film::of_step("broker-dies", 4, PROJECTOR_SIZE);
+    let mut waiting = Vec::new();
+    film.play_clip(|film| {
+        let now = fills(film.drawing.shapes_of("buffer"));
+        if now.len() > waiting.len() {
+            waiting = now;
+        }
+    });
+    let stored = fills(film.drawing.shapes_of("records-P0-B1-records"));
+    assert!(
+        waiting.len() >= 20 && stored.windows(20).any(|run| run == &waiting[1..21]),
+        "{waiting:?} {stored:?}"
+    );
+}
+
+#[test]
 fn the_log_of_a_dead_broker_stays_where_it_was() {
     let mut film = Film::of_stage(PROJECTOR_SIZE);
     film.press(Intent::Try(Preset::CrashLeader));

@@ -80,7 +80,7 @@ pub(crate) struct LogPicture<'a> {
     pub(crate) shows_keys: bool,
     /// Whether a named record gets its frame and its name here. Off if it has a tile of its own elsewhere.
     pub(crate) shows_names: bool,
-    /// Whether the last record keeps a cell of the full size on a band, so that it can be clicked.
+    /// Whether the last record keeps a cell of the full size among squares or on a band, so that it can be clicked.
     pub(crate) shows_last: bool,
     /// The offsets of the strip's named records, which stay in view. If it is `None`, they are looked up near the end.
     pub(crate) named: Option<&'a [Offset]>,

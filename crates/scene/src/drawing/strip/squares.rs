@@ -1,8 +1,8 @@
 //! Draws a log as squares: pale ones that are read left of the cursor, and the backlog right of it.
 
-use super::LogPicture;
+use super::{LogPicture, StoredRecord};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Placement, RecordLook, Shape, Strip};
+use partitura_draw::{Ink, PathData, Placement, RecordLook, Rect, Shape, Strip};
 use partitura_engine::base::{Offset, ShortMap};
 
 /// Draws the ground of a strip of squares, with a line at each tick of its axis.
@@ -27,6 +27,12 @@ impl Sheet<'_> {
                 continue;
             };
             let (subject, _) = record.id;
+            // A step that points at a key gets the first square of it that is in view.
+            let is_noted = |(other, _): &(StoredRecord, Rect)| other.id.0 == subject;
+            let is_wanted = self.highlighted_keys.contains(&subject) && picture.strip.rect.contains(&square);
+            if is_wanted && !self.stored_records.iter().any(is_noted) {
+                self.stored_records.push((record, square));
+            }
             let colour = self.shown.palette.colour(subject);
             let look = (picture.look)(&record);
             let ink = match look {

@@ -87,10 +87,10 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     let mut chains = Vec::new();
     for (id, key) in keys {
         let colour = id.map_or(Colour::NONE, |id| palette.colour(id));
-        let [shows_hash, shows_remainder] = id.map_or([true, true], |id| revealed(sheet, id));
+        let shown = id.map_or(Revealed::Remainder, |id| revealed(sheet, id));
         for mut chain in classes.iter().filter_map(|class| chain(flow, class, key, colour)) {
-            if !shows_remainder {
-                chain.steps.truncate(usize::from(shows_hash));
+            if shown < Revealed::Remainder {
+                chain.steps.truncate(usize::from(shown == Revealed::Hash));
                 "?".clone_into(&mut chain.partition);
             }
             chains.push(chain);
@@ -201,9 +201,17 @@ pub(super) fn digits(class: &PartitionerClass, key: &str) -> Option<String> {
     })
 }
 
-/// Returns whether the hash of `subject` is shown, and whether its remainder is. While one of its records is on its way
-/// into the hash, they appear only in its holds.
-pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> [bool; 2] {
+/// How much of a key's calculation the picture shows.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Revealed {
+    Nothing,
+    Hash,
+    Remainder,
+}
+
+/// Returns how much is shown for `subject`. While one of its records is on its way into the hash, the results appear only
+/// in its holds.
+pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> Revealed {
     let is_coming = |leg: &&Leg| leg.stop == Stop::Hash && leg.record.0 == subject && sheet.now < leg.held_until_us();
     match sheet
         .run
@@ -212,9 +220,9 @@ pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> [bool; 2] {
         .find(is_coming)
         .map(|leg| leg.held_at(sheet.now))
     {
-        Some(None) => [false, false],
-        Some(Some(MilestoneKind::Hashed)) => [true, false],
-        _ => [true, true],
+        Some(None) => Revealed::Nothing,
+        Some(Some(MilestoneKind::Hashed)) => Revealed::Hash,
+        _ => Revealed::Remainder,
     }
 }
 

@@ -2,6 +2,7 @@
 //! dead-letter topic are further strips below. A record is a tile or a square, and a backlog is an area.
 
 pub mod attempts;
+mod axis;
 mod consumers;
 mod describe;
 mod hash;
@@ -184,7 +185,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let cards = consumers::lay_out(sheet, &flow, &layout);
 
     // From back to front.
-    scale::draw_axis(sheet, &layout, &rows);
+    axis::draw(sheet, &layout, &rows);
     let ribbons = sources::draw(sheet, &flow, &layout, &rows);
     let service = output.as_ref().and_then(|output| output.service(sheet, &layout));
     let lines = consumers::draw_lines(sheet, &flow, &layout, &rows, &cards, service);

@@ -1,22 +1,19 @@
-//! Decides whether the logs have tiles or squares, and how large a square is. Also draws the axis.
+//! Decides whether the logs have tiles or squares, and how large a square is.
 //!
 //! **Invariant:** while a run plays, tiles turn into squares at most once, and a square never stands for fewer records than
 //! before. In a lesson, the area of a record depends only on the lesson and on the size of the picture.
 
-use super::layout::Layout;
-use super::partitions::Row;
 use super::retries::SideTopic;
 use super::{Flow, sources};
-use crate::drawing::{CaptionStyle, Sheet};
-use partitura_draw::{Ink, Rect, Shape, Squares, Strip};
+use crate::drawing::Sheet;
+use partitura_draw::{Rect, Squares, Strip};
 use partitura_engine::base::{Offset, OffsetSpan};
 use partitura_engine::observe::{ClusterView, PartitionView};
-use partitura_format::{compact_down, grouped};
 use partitura_lesson::{Detail, ViewId};
 use std::ops::Range;
 
 /// The longest backlog that tiles can show, and the most tiles that may scroll by in a second on the screen.
-const MAX_TILES_WAITING: u64 = 8;
+pub(super) const MAX_TILES_WAITING: u64 = 8;
 const MAX_TILES_PER_S: f64 = 4.0;
 /// The most squares that may arrive in a second on the screen.
 const MAX_SQUARES_PER_S: f64 = 250.0;
@@ -25,10 +22,8 @@ const NARROW_AXIS: u64 = 150;
 const WIDE_AXIS: u64 = 300;
 /// The factor by which a square stands for more records once a backlog has outgrown the axis.
 const STEP: u64 = 10;
-/// The time on the screen for which such a step is announced, in milliseconds.
-const ANNOUNCED_MS: f64 = 4_000.0;
 /// The share of a strip that lies left of the cursor, and the same in a picture that is about what has been read.
-const READ_SHARE: f64 = 0.13;
+pub(super) const READ_SHARE: f64 = 0.13;
 const READ_SHARE_WITH_COMMITS: f64 = 0.26;
 /// The most height of the squares, as a share of their row's. The rest is for the lines above and below.
 const HEIGHT_SHARE: f64 = 0.64;
@@ -163,62 +158,4 @@ impl Scale {
 /// The width that the lag of a row takes, right of its strip.
 fn number_width(sheet: &Sheet) -> f64 {
     sheet.font * if sheet.is_narrow() { 2.7 } else { 4.3 }
-}
-
-/// Labels the axis above the first of `rows`, and says what a square stands for.
-pub(super) fn draw_axis(sheet: &mut Sheet, layout: &Layout, rows: &[Row]) {
-    let Some((strip, squares)) = rows.first().and_then(|row| Some((&row.strip, row.strip.squares?))) else {
-        return;
-    };
-    let y = layout.axis.centre().y;
-    let heading = sheet.text(strip.rect.right() + 6.0, y, Ink::Faint, "lag");
-    sheet.layer("axis", vec![Shape::Text(heading)]);
-
-    let is_news = sheet.state.ms_since_change("scale", squares.records as f64) < ANNOUNCED_MS;
-    if squares.records > 1 {
-        let count = grouped(squares.records);
-        sheet.say(format!("One square is {count} records."));
-        let (style, ink) = if is_news {
-            (CaptionStyle::Filled, Ink::Focus)
-        } else {
-            (CaptionStyle::Plain, Ink::Soft)
-        };
-        // The note stands left of the axis if there is space, and otherwise in place of its last numbers.
-        let texts = [
-            format!("one square is {count} records"),
-            format!("■ = {count} records"),
-            format!("■ = {count}"),
-        ];
-        let note = |right: f64, width: f64| sheet.text(right, y, ink, "").strong().end().fitting(&texts, width);
-        let on_the_left = note(strip.rect.x, strip.rect.x - layout.keys.x).filter(|_| layout.producers.is_none());
-        let variants = on_the_left
-            .into_iter()
-            .chain(note(strip.rect.right() - 6.0, 0.62 * strip.rect.w));
-        let variants = Vec::from_iter(variants);
-        sheet.caption(style, variants);
-    }
-    for (records, x) in strip.ticks() {
-        let label = sheet.text(x, y, Ink::Faint, compact_down(records)).middle();
-        if label.bounds().right() < strip.rect.right() {
-            sheet.caption(CaptionStyle::Plain, [label]);
-        }
-    }
-}
-
-/// Writes the lag of a log as a large number between its `strip` and the end of its `lane`.
-pub(super) fn lag_number(sheet: &Sheet, strip: &Strip, lane: Rect, lag: u64, symptom: Option<Ink>) -> Shape {
-    let left = strip.rect.right() + 6.0;
-    let text = if lag < 1_000 {
-        lag.to_string()
-    } else {
-        compact_down(lag)
-    };
-    let stands_out = symptom.is_some() || lag > MAX_TILES_WAITING;
-    // The size leaves space for three digits, so that it stays the same while they count up.
-    let widest = sheet.text(0.0, 0.0, Ink::Text, format!("{text:3}")).strong().width();
-    let size = (sheet.font * (lane.right() - left) / widest).min(lane.h + 4.0);
-    let size = size.max(sheet.min_font);
-    let label = sheet.text(left, 0.0, Ink::Text, text).strong_if(stands_out);
-    let ink = symptom.unwrap_or(if stands_out { Ink::Text } else { Ink::Faint });
-    ink.text(label.size(size).at(left, lane.centre().y + 0.36 * size))
 }

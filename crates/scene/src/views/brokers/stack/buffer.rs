@@ -17,6 +17,25 @@ const MAX_POURED: u64 = 24;
 /// The share of its hold that a square takes to reach the leader.
 const TRAVEL_SHARE: f64 = 0.6;
 
+/// Returns the colours of the keys of the first `count` records that wait. Only the latest records that were sent are known,
+/// so each colour is remembered from when its record was new.
+fn inks(sheet: &mut Sheet, stack: &Stack, count: u64) -> Vec<Ink> {
+    const UNKNOWN: f64 = -1.0;
+    let sent = sheet.run.projections().traffic.sent.newest(0);
+    let sent = Vec::from_iter(sent.filter(|sample| sample.partition == stack.row.partition.index));
+    let ink = |position: u64| {
+        let newer = stack.row.waiting.checked_sub(position + 1);
+        let sample = newer.and_then(|newer| sent.get(usize::try_from(newer).ok()?));
+        let key = sample.map_or(UNKNOWN, |sample| sample.id.0.index() as f64);
+        let key = sheet.state.first(("buffered key", position), key);
+        match sheet.focus.dictionary().key_at(key as usize) {
+            Some(subject) if key != UNKNOWN => Ink::without_letters(sheet.shown.palette.colour(subject)),
+            _ => Ink::Edge,
+        }
+    };
+    (0..count).map(ink).collect()
+}
+
 /// Draws the records that are stuck in the producers, as many as fit, and their count.
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, stuck: u64) {
     let Some(bounds) = stack.layout.buffer else { return };
@@ -30,16 +49,12 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, stuck: u64) {
         ..bounds
     };
     let squares = Squares::with_side(area, SQUARE_EMS * sheet.font);
-    let square = |index: u64| {
-        Shape::group(
-            index,
-            Placement::Layout,
-            vec![Ink::Warn.fill().record(squares.slot(index))],
-        )
-    };
+    let inks = inks(sheet, stack, stuck.min(squares.capacity()));
+    let square =
+        |(index, ink): (u64, Ink)| Shape::group(index, Placement::Layout, vec![ink.fill().record(squares.slot(index))]);
 
     let mut shapes = vec![Ink::Cell.fill().rect(area, 3.0)];
-    shapes.extend((0..stuck.min(squares.capacity())).map(square));
+    shapes.extend((0..).zip(inks).map(square));
     // The count outlasts the records, so that it can be read.
     if sheet.state.has_held("buffered", stuck > 0, LABEL_MS) {
         let text = if sheet.is_narrow() {
@@ -62,14 +77,14 @@ pub(super) fn pour(sheet: &mut Sheet, stack: &Stack, ribbon: &[Course]) {
     let route = Rc::new(Route::along(ribbon));
     let side = SQUARE_EMS * sheet.font;
     let count = stack.row.waiting.min(MAX_POURED);
-    for index in 0..count {
+    for (index, ink) in (0_u64..).zip(inks(sheet, stack, count)) {
         let delay = (1.0 - TRAVEL_SHARE) * index as f64 / count as f64;
         let progress = (hold.progress(sheet.now) - delay) / TRAVEL_SHARE;
         if (0.0..1.0).contains(&progress) {
             sheet
                 .front
                 .push(Route::traveller(&route, index, progress * route.length(), &|centre| {
-                    vec![Ink::Warn.fill().record(around(centre, side, side))]
+                    vec![ink.fill().record(around(centre, side, side))]
                 }));
         }
     }

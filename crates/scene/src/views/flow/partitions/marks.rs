@@ -6,7 +6,7 @@ use crate::drawing::{CaptionStyle, LABEL_MS, Sheet, StoredRecord};
 use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::consumers::Line;
-use crate::views::flow::{Flow, scale};
+use crate::views::flow::{Flow, axis};
 use partitura_draw::symbols::commit_mark;
 use partitura_draw::{Ink, Label, PathData, Rect, Shape};
 use partitura_engine::base::Offset;
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
     let mut shapes = Vec::new();
     let has_squares = row.strip.squares.is_some();
     if has_squares {
-        shapes.push(scale::lag_number(
+        shapes.push(axis::lag_number(
             sheet,
             &row.strip,
             row.bounds.strip,

@@ -71,6 +71,8 @@ pub(super) fn draw(
                 symptom,
                 named: Some(&row.named),
                 shows_keys: flow.names_keys,
+                // A click on a real client's record shows its content, and a square is too small for that.
+                shows_last: sheet.run.is_live(),
                 look: &|record| look(row, record, &|offset| focus.has_handled(row.id, offset)),
                 ..LogPicture::new(&id, log, &row.strip)
             });

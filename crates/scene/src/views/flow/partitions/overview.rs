@@ -4,6 +4,7 @@ use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
+use crate::views::flow::scale::READ_SHARE;
 use partitura_draw::{Ink, PathData, READ_OPACITY, Rect};
 use partitura_engine::base::ShortMap;
 use partitura_engine::observe::PartitionView;
@@ -17,8 +18,6 @@ const FILL: f64 = 0.7;
 const COLUMN_GAP: f64 = 6.0;
 /// The width of a record beside strips of tiles, and the least that a symptom has.
 const RECORD_WIDTH: f64 = 2.0;
-/// The share of a thin strip that lies left of its cursor.
-const READ_SHARE: f64 = 0.13;
 
 /// Draws the overview: a thin strip for each partition without a row of its own, column by column. Each shows what was
 /// read and the backlog.

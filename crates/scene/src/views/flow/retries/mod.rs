@@ -12,7 +12,7 @@ pub(super) use topics::{SideTopic, side_topics};
 use super::consumers::Card;
 use super::layout::Layout;
 use super::partitions::Row;
-use super::{Flow, scale};
+use super::{Flow, axis};
 use crate::drawing::{CaptionStyle, LogPicture, Sheet};
 use crate::rates::record_flow;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, path_along, symbols};
@@ -258,7 +258,7 @@ fn draw_log(sheet: &mut Sheet, flow: &Flow, row: &SideRow) {
 
     let symptom = is_alarming.then_some(Ink::Bad);
     if row.strip.squares.is_some() {
-        let number = scale::lag_number(sheet, &row.strip, row.bounds.strip, side.waiting, symptom);
+        let number = axis::lag_number(sheet, &row.strip, row.bounds.strip, side.waiting, symptom);
         sheet.layer(format!("{id}-lag"), vec![number]);
     } else {
         sheet.count_backlog(&id, &row.strip, side.next, side.waiting, symptom.unwrap_or(Ink::Text));

@@ -8,6 +8,7 @@ use super::{partition_by, partitioners};
 use crate::drawing::{CaptionStyle, Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
+use crate::views::flow::hash::Revealed;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, hash, heads};
 use partitura_draw::{Ink, Placement, Point, Shape, around};
@@ -72,7 +73,7 @@ pub(super) fn draw_results(
         let Some((digits, remainder)) = result else { continue };
 
         let y = ribbon.stop().y;
-        let [shows_digits, shows_remainder] = hash::revealed(sheet, subject);
+        let shown = hash::revealed(sheet, subject);
         let is_held = |leg: &&Leg| leg.stop == Stop::Hash && (leg.record.0, leg.key) == (subject, key);
         if let Some(held) = sheet
             .legs()
@@ -89,7 +90,7 @@ pub(super) fn draw_results(
                 format!("mod {} = {remainder}", flow.view.routing.partitions)
             };
             write_beside_tile(sheet, ribbon, text);
-        } else if layout.has_digits && shows_digits {
+        } else if layout.has_digits && shown >= Revealed::Hash {
             let ink = if sheet.is_dimmed(subject) {
                 Ink::Faint
             } else {
@@ -98,7 +99,7 @@ pub(super) fn draw_results(
             let label = sheet.text(layout.gate.x + 5.0, y - 1.05 * sheet.font, ink, digits);
             sheet.caption(CaptionStyle::Plain, [label]);
         }
-        if shows_remainder {
+        if shown == Revealed::Remainder {
             let x = if layout.has_digits {
                 layout.gate.right()
             } else {

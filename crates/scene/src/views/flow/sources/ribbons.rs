@@ -6,6 +6,7 @@ use super::partition_of;
 use super::salt::SaltProgress;
 use crate::drawing::{RowBounds, Sheet, turn_into};
 use crate::rates::usual_rate;
+use crate::views::flow::hash::Revealed;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::partitions::Row;
 use crate::views::flow::{Flow, hash};
@@ -57,6 +58,31 @@ impl Ribbon {
     pub(super) fn stop(&self) -> Point {
         self.to_row[0].at(0.0)
     }
+
+    /// Leads the ribbon from its key at `start` through the hash at `y`, and on to `goal` in front of its row.
+    fn pass_the_hash(&mut self, sheet: &Sheet, layout: &Layout, start: Point, y: f64, goal: Point) {
+        let inlet = Point::new(layout.gate.x, y);
+        let stop = Point::new(layout.gate.x + layout.gate.w.min(3.0 * sheet.font) / 2.0, y);
+        let exit = Point::new(layout.gate.right(), y);
+        let bend = Point::new(layout.names.x + 0.3 * layout.names.w, goal.y);
+        self.to_hash = vec![Course::Horizontal(start, inlet), Course::Arc(inlet, stop, 0.0)];
+        self.to_row = vec![
+            Course::Arc(stop, exit, 0.0),
+            Course::Horizontal(exit, bend),
+            Course::Arc(bend, goal, 0.0),
+        ];
+    }
+
+    /// Swings the ribbon of a new salt out from the row of the key without it, and returns how far its end has come.
+    /// Between the rows it has no part above a strip, which would sweep across the records.
+    fn swing(&mut self, from: &RowEnd, to: &RowEnd, progress: f64) -> Point {
+        self.to_slot = if progress == 0.0 {
+            turn_into(from.entrance(), from.slot)
+        } else {
+            Vec::new()
+        };
+        between(from.entrance(), to.entrance(), progress)
+    }
 }
 
 /// Where the ribbons into one row end.
@@ -66,6 +92,13 @@ struct RowEnd {
     partition: Option<u16>,
     bounds: RowBounds,
     slot: Rect,
+}
+
+impl RowEnd {
+    /// The point in front of the strip at which its ribbons meet.
+    fn entrance(&self) -> Point {
+        Point::new(self.bounds.strip.x - 4.0, self.bounds.ribbon_y(0.0))
+    }
 }
 
 /// All ribbons, source after source.
@@ -128,8 +161,6 @@ impl Ribbons {
             for (band_index, band) in source.bands.iter().enumerate() {
                 let Some(end) = ends.get(band.row) else { continue };
                 let widest = (WIDEST_EMS * sheet.font).min(end.bounds.ribbon_width());
-                // A ribbon turns down only above its strip, even if the slot is the strip's first.
-                let entrance = |end: &RowEnd| Point::new(layout.strips.x - 4.0, end.bounds.ribbon_y(0.0));
                 let mut ribbon = Ribbon {
                     source: source_index,
                     band: band_index,
@@ -138,10 +169,13 @@ impl Ribbons {
                     partition: end.partition,
                     width: THINNEST.min(widest),
                     slot: end.slot,
-                    is_undecided: band.per_s == 0.0 && source.subject.is_some_and(|key| !hash::revealed(sheet, key)[1]),
+                    is_undecided: band.per_s == 0.0
+                        && source
+                            .subject
+                            .is_some_and(|key| hash::revealed(sheet, key) < Revealed::Remainder),
                     to_hash: Vec::new(),
                     to_row: Vec::new(),
-                    to_slot: turn_into(entrance(end), end.slot),
+                    to_slot: turn_into(end.entrance(), end.slot),
                 };
 
                 if let Some(keys) = keys {
@@ -149,33 +183,17 @@ impl Ribbons {
                     let width = sheet.settle((source_index, band.key, band.row), share, MIN_WIDTH_CHANGE);
                     ribbon.width = ribbon.width.max(width);
 
-                    let y = keys.y(source_index, source, band.key);
                     let start = Point::new(layout.keys.right(), keys.ys[source_index]);
-                    let inlet = Point::new(layout.gate.x, y);
-                    let stop = Point::new(layout.gate.x + layout.gate.w.min(3.0 * sheet.font) / 2.0, y);
-                    let exit = Point::new(layout.gate.right(), y);
-                    let mut goal = entrance(end);
+                    let mut goal = end.entrance();
                     if matches!(band.key, RouteKey::Part(_)) && salt.swing < 1.0 {
-                        // A new salt's ribbon swings out from the row of the key without it.
                         let before = partition_of(sheet, flow, &source.name, flow.view.routing.partitions);
                         let before = ends.iter().find(|end| end.partition == before).unwrap_or(end);
-                        goal = between(entrance(before), goal, salt.swing);
-                        ribbon.to_slot = if salt.swing == 0.0 {
-                            turn_into(goal, before.slot)
-                        } else {
-                            Vec::new()
-                        };
+                        goal = ribbon.swing(before, end, salt.swing);
                     }
-                    let bend = Point::new(layout.names.x + 0.3 * layout.names.w, goal.y);
-                    ribbon.to_hash = vec![Course::Horizontal(start, inlet), Course::Arc(inlet, stop, 0.0)];
-                    ribbon.to_row = vec![
-                        Course::Arc(stop, exit, 0.0),
-                        Course::Horizontal(exit, bend),
-                        Course::Arc(bend, goal, 0.0),
-                    ];
+                    ribbon.pass_the_hash(sheet, layout, start, keys.y(source_index, source, band.key), goal);
                 } else if let Some(card) = &layout.producers {
                     let top = Point::new(layout.keys.centre().x, card.rect.bottom());
-                    let corners = [top, Point::new(top.x, entrance(end).y), entrance(end)];
+                    let corners = [top, Point::new(top.x, end.entrance().y), end.entrance()];
                     ribbon.to_row = Course::through(&corners, sheet.font);
                 }
                 all.push(ribbon);
