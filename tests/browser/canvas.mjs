@@ -20,6 +20,10 @@ export function watchCanvases() {
   after("arc", ({ canvas }, _x, _y, radius) => {
     if (canvas.frame && radius >= 2.8 && radius <= 3.4) canvas.frame.dots++;
   });
+  // A square in flight is a path. Those in a log are painted with `fillRect`.
+  after("rect", ({ canvas }, _x, _y, width, height) => {
+    if (canvas.frame && Math.abs(width - height) < 0.01) canvas.frame.dots++;
+  });
 
   const ruler = new OffscreenCanvas(1, 1).getContext("2d");
   const textsOf = (canvas) => {
@@ -51,5 +55,5 @@ export function watchCanvases() {
 export const paintedTexts = (page, selector) =>
   page.evaluate((selector) => painted(selector).texts.map(({ text }) => text), selector);
 
-/** Counts the dots that stand for records in flight. */
+/** Counts the dots and squares that stand for records in flight. */
 export const paintedDots = (page) => page.evaluate(() => painted().dots);
