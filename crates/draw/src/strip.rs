@@ -249,7 +249,7 @@ impl Strip {
     }
 
     /// Returns the offset and the bounds of each cell, square or stripe up to `end`. Each shows the first of its records.
-    /// Its borders lie at the same offsets however the strip scrolls.
+    /// A stripe's borders lie at the same offsets however the strip scrolls.
     pub fn records(&self, end: u64) -> impl Iterator<Item = (u64, Rect)> {
         let drawn = self.drawn(end);
         let per_stripe = self.records_per_stripe();

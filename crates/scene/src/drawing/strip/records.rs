@@ -164,7 +164,7 @@ impl Sheet<'_> {
         } else {
             self.band(picture)
         };
-        // Squares that are arranged anew cross-fade.
+        // Squares cross-fade when their arrangement changes.
         let arrangement = strip.squares.map(|squares| (squares.per_column, squares.records));
         let records = Shape::group(arrangement, Placement::Strip(strip.scale(picture.end.0)), shapes);
         // If all records have scrolled out of view, the last one stays at the left edge, so that the log does not look

@@ -42,7 +42,7 @@ pub(super) struct Ribbon {
     slot: Rect,
     /// Whether its first record has yet to get its remainder. Until then it ends in the hash.
     is_undecided: bool,
-    /// Its three parts: into the hash, from there to the start of its row, and above the strip to the slot.
+    /// The ribbon's three parts: into the hash, from there to the start of its row, and above the strip to the slot.
     to_hash: Vec<Course>,
     to_row: Vec<Course>,
     to_slot: Vec<Course>,
