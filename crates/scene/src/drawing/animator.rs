@@ -8,6 +8,9 @@ use partitura_lesson::{ANSWER_DELAY_US, ViewId};
 use partitura_run::playback::Playback;
 use std::mem::replace;
 
+/// The most time on the screen between two drawings that is not a jump, in milliseconds.
+const MAX_STEP_MS: f64 = 1_500.0;
+
 /// The recent drawings of one picture. All times are display times, in microseconds.
 #[derive(Debug, Clone, Default)]
 pub struct Animator {
@@ -37,6 +40,8 @@ struct LastDrawing {
     run_number: u64,
     jumps: u64,
     now_us: u64,
+    /// Virtual time per unit of time on the screen.
+    speed: f64,
     is_playing: bool,
 }
 
@@ -57,48 +62,41 @@ impl Animator {
             run_number: playback.run_number(),
             jumps: playback.jumps(),
             now_us: request.run.now(),
+            speed: request.style.speed,
             is_playing: playback.is_playing(),
         };
-        let mut transition = self
-            .memory
-            .last
-            .replace(now)
-            .map_or(Transition::Jump, |last| last.transition_to(now));
-        // After a jump or a change of view, nothing continues from the last drawing.
-        let is_cut = transition != Transition::Step;
+        let last = self.memory.last.replace(now);
+        let played_ms = last.and_then(|last| last.played_ms(now));
+        let step_ms = played_ms.filter(|ms| *ms <= MAX_STEP_MS);
+        let transition = match step_ms {
+            Some(_) => Transition::Step,
+            None if last.is_some_and(|last| last.view != now.view) => Transition::OtherView,
+            None => Transition::Jump,
+        };
         let since_ms = at_us.saturating_sub(replace(&mut self.memory.at_us, at_us)) as f64 / 1e3;
-        if is_cut {
-            self.memory.state = ViewState::default();
+        match step_ms {
+            Some(ms) => self.memory.state.advance(ms),
+            None => self.memory.state = ViewState::default(),
         }
 
         request.style.is_at_rest |= self.is_motion_reduced;
         let drawing = view.draw(request, &mut self.memory.state);
-        // `step_ms` is the screen time for which the run has moved since the last drawing, or `None` after a jump.
-        let motion = match self.memory.state.step_ms {
+        let motion = match step_ms {
             None => TileMotion::Appear,
             Some(_) if request.style.is_at_rest => TileMotion::Finish,
             Some(ms) => TileMotion::Travel(ms),
         };
-        // The view state has found a gap in virtual time, although the playback has reported no jump.
-        if motion == TileMotion::Appear && transition == Transition::Step {
-            transition = Transition::Jump;
-        }
         // Move the tiles that travel. `size.0` is the width of the picture.
         self.memory.tiles.follow(drawing.size.0, &drawing.tiles, motion);
 
         let mut layers = drawing.with_tiles(self.memory.tiles.shapes(drawing.size));
         // In a picture with large text, a short-lived label is held on screen until it can be read. Other pictures are
         // for experts, who read a paused run closely, and the end of a clip must show exactly what is true.
-        let holds_labels = request.style.has_large_text && !request.style.is_at_rest && !is_cut;
-        // A label does not age while the run stands still.
-        let played_ms = if self.memory.state.step_ms == Some(0.0) {
-            0.0
-        } else {
-            since_ms
-        };
-        self.memory
-            .labels
-            .apply(&mut layers, drawing.size.0, holds_labels.then_some(played_ms));
+        let holds_labels = request.style.has_large_text && !request.style.is_at_rest;
+        // A label stays while a clip skips time, and does not age while the run stands still.
+        let age_ms = |played_ms: f64| if played_ms == 0.0 { 0.0 } else { since_ms };
+        let age_ms = played_ms.filter(|_| holds_labels).map(age_ms);
+        self.memory.labels.apply(&mut layers, drawing.size.0, age_ms);
 
         layers.push(Layer {
             id: "hints".to_owned(),
@@ -133,24 +131,18 @@ impl Animator {
 }
 
 impl LastDrawing {
-    /// Decides whether the drawing `next` continues this one, or replaces it with a cut.
-    fn transition_to(self, next: Self) -> Transition {
+    /// Returns the milliseconds on the screen for which the run has moved until the drawing `next`. `None` if that does
+    /// not continue this one, but replaces it with a cut.
+    fn played_ms(self, next: Self) -> Option<f64> {
+        let passed_us = next.now_us.checked_sub(self.now_us)?;
         let has_jumped = (self.run_number, self.jumps) != (next.run_number, next.jumps);
         // Answering a lesson's question with an action restarts the run, and comes back to almost the same moment. Such
         // a jump needs no cut, unless it leads to another run that is paused.
-        let is_same_moment = next
-            .now_us
-            .checked_sub(self.now_us)
-            .is_some_and(|us| us <= ANSWER_DELAY_US);
-        let is_seamless = is_same_moment && (next.is_playing || self.run_number == next.run_number);
-        let has_stepped_while_paused = !self.is_playing && !next.is_playing && self.now_us != next.now_us;
-        if self.view != next.view {
-            Transition::OtherView
-        } else if (has_jumped && !is_seamless) || has_stepped_while_paused {
-            Transition::Jump
-        } else {
-            Transition::Step
-        }
+        let is_seamless = passed_us <= ANSWER_DELAY_US && (next.is_playing || self.run_number == next.run_number);
+        let has_stepped_while_paused = !self.is_playing && !next.is_playing && passed_us > 0;
+        let is_cut = self.view != next.view || (has_jumped && !is_seamless) || has_stepped_while_paused;
+        // If the speed has changed, most of the virtual time has passed at the higher one.
+        (!is_cut).then(|| passed_us as f64 / 1e3 / self.speed.max(next.speed))
     }
 }
 

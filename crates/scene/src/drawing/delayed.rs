@@ -1,10 +1,8 @@
 //! Keeps a text outside a picture, such as its caption, in time with the frames.
 
+use super::LABEL_MS;
 use partitura_draw::{Animation, words};
 use std::collections::VecDeque;
-
-/// The least time for which the same words stay, in microseconds.
-const MIN_SHOWN_US: u64 = 1_000_000;
 
 /// A value of one drawing, with the words that a reader sees of it.
 #[derive(Debug, Default)]
@@ -40,7 +38,7 @@ impl<T> Delayed<T> {
         // If only numbers have changed, the text is updated at once. New words wait until the old ones were read.
         if next.words == self.shown.words {
             self.shown.value = next.value;
-        } else if !is_playing || self.shown.words.is_empty() || at_us >= self.shown.at_us + MIN_SHOWN_US {
+        } else if !is_playing || self.shown.words.is_empty() || at_us >= self.shown.at_us + 1_000 * LABEL_MS as u64 {
             next.at_us = at_us;
             self.shown = next;
         }

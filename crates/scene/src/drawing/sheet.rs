@@ -88,7 +88,6 @@ impl<'r> Sheet<'r> {
         } = request;
         let speed = style.speed;
         let dictionary = run.focus().world().dictionary();
-        state.begin(run.now(), speed);
 
         let id_of_name = |name: &RecordName| Some((dictionary.find_key(&name.subject)?, name.sequence));
         // The named records are those that the step points at, the one that the user has selected, and those that are

@@ -3,20 +3,14 @@
 //! **Invariant:** the state changes only while the run moves. So a paused run is drawn as it was while it played.
 
 use partitura_draw::{TagPositions, id_of};
-use partitura_engine::base::Micros;
 use std::collections::BTreeMap;
 use std::hash::Hash;
-
-/// The most time on the screen between two drawings that is not a jump, in milliseconds.
-const MAX_STEP_MS: f64 = 1_500.0;
 
 /// The values that one picture keeps. A *part* is any value that identifies something in all drawings.
 #[derive(Debug, Clone, Default)]
 pub struct ViewState {
     /// The values by part and name, each with whether the current drawing has used it.
     values: BTreeMap<(u64, &'static str), (f64, bool)>,
-    /// The virtual time and the speed of the last drawing.
-    last: Option<(Micros, f64)>,
     /// The time on the screen for which the run has moved since the drawing before, in milliseconds. `None` after a jump.
     pub(super) step_ms: Option<f64>,
     /// The sum of all steps.
@@ -26,20 +20,11 @@ pub struct ViewState {
 }
 
 impl ViewState {
-    /// Begins a drawing of the virtual time `now_us`. `speed` is virtual time per unit of time on the screen.
-    pub(super) fn begin(&mut self, now_us: Micros, speed: f64) {
-        let last = self.last.replace((now_us, speed));
-        // If the speed has changed, most of the virtual time has passed at the higher one.
-        let step_ms = |(last_us, last_speed): (Micros, f64)| {
-            Some(now_us.checked_sub(last_us)? as f64 / 1e3 / speed.max(last_speed))
-        };
-        let step_ms = last.and_then(step_ms).filter(|ms| *ms <= MAX_STEP_MS);
-        if step_ms.is_none() {
-            self.values.clear();
-            self.tags.clear();
-        }
-        self.step_ms = step_ms;
-        self.played_ms += step_ms.unwrap_or(0.0);
+    /// Continues with a drawing for which the run has moved for `ms` milliseconds on the screen. After a jump, a new state
+    /// takes the place of this one.
+    pub(super) fn advance(&mut self, ms: f64) {
+        self.step_ms = Some(ms);
+        self.played_ms += ms;
     }
 
     /// Ends a drawing, and drops the values that it did not use.
