@@ -113,22 +113,22 @@ impl<'v> Replica<'v> {
         content.strip(rect, pitch)
     }
 
-    /// Returns the `shared` strip of the replicas as it was when this one's broker stopped, so that its records do not
-    /// scroll away as if they were lost.
+    /// Stops the `shared` strip of the replicas from scrolling if this one's broker is down, so that its records do not
+    /// leave the picture as if they were lost. A follower first stays aligned for half a strip, to show what it lacks.
     pub(super) fn frozen(&self, sheet: &mut Sheet, shared: Strip) -> Strip {
-        /// The most free cells after the last record, in a picture that has not seen the broker stop.
-        const MAX_FREE: f64 = 2.0;
         if ProcessStatus::from(self.broker.process).runs() {
             return shared;
         }
-        let zoom = sheet
-            .state
-            .first((self.id(), "zoom"), shared.pitch.record / shared.pitch.cell);
-        let record = zoom * shared.pitch.cell;
-        let latest = self.view.log_end.0 + (MAX_FREE / zoom) as u64;
-        let end = sheet
-            .state
-            .first((self.id(), "end"), shared.end_offset().min(latest) as f64) as u64;
+        let Pitch { record, cell, room } = shared.pitch;
+        let mut end = self.view.log_end.0 + (0.5 * room / record).ceil() as u64;
+        if self.role.has_crown() {
+            end = end.min(shared.end_offset());
+        }
+        let end = sheet.state.first((self.id(), "end"), end as f64) as u64;
+        if shared.end_offset() < end {
+            return shared;
+        }
+        let record = cell * sheet.state.first((self.id(), "zoom"), record / cell);
         let offsets = self.view.log_start.0..end.max(self.view.log_end.0);
         Strip::new(shared.rect, Pitch { record, ..shared.pitch }, offsets)
     }
