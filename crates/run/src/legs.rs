@@ -144,10 +144,10 @@ impl Legs {
             if !is_followed(ahead, &leg) {
                 continue;
             }
-            let milestones = Vec::from_iter(ahead.projections().milestones.of_record(leg.record).copied());
+            let milestones = ahead.projections().milestones.of_record(leg.record);
             match leg.stop {
                 Stop::Log(_) => {
-                    let to_hash = leg_to_hash(&leg, &milestones, now);
+                    let to_hash = leg_to_hash(&leg, milestones, now);
                     self.found.extend(to_hash.filter(|leg| is_followed(ahead, leg)));
                 }
                 Stop::Consumer => {
@@ -158,7 +158,7 @@ impl Legs {
                         MilestoneKind::Processed => can_fail,
                         _ => false,
                     };
-                    let result = milestones.into_iter().find(|one| one.at_us == event.at && is_news(one));
+                    let result = milestones.iter().find(|one| one.at_us == event.at && is_news(one));
                     leg.held.extend(result);
                     leg.time.end -= HOLD_US * leg.held.len() as u64;
                 }

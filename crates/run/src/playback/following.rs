@@ -8,9 +8,9 @@ use partitura_engine::base::Micros;
 use partitura_lesson::{Detail, PartitionRef, Speed, Target, ViewId};
 
 /// The most records in a second on the screen at which a run is played twice: in a lesson or on the stage, and in the
-/// workbench, where only records that the eye can follow are worth it.
+/// workbench, whose other views would pay for it in vain.
 const MAX_PER_S: u64 = 1_000;
-const MAX_PER_S_IN_WORKBENCH: u64 = 8;
+const MAX_PER_S_IN_WORKBENCH: u64 = 100;
 /// The highest speed for that, in thousandths of real time. Even an idle cluster has its heartbeats and fetches.
 const MAX_PERMILLE: u32 = 20_000;
 

@@ -134,8 +134,8 @@ pub struct Milestones {
     failovers: ShortMap<u16, Vec<Milestone>>,
     /// The steps of the last change of the key rule, if that was a salt.
     salt: Vec<Milestone>,
-    /// The latest steps of the named records.
-    records: VecDeque<Milestone>,
+    /// The steps of each named record.
+    records: ShortMap<RecordId, Vec<Milestone>>,
 }
 
 impl Milestones {
@@ -158,16 +158,15 @@ impl Milestones {
     }
 
     /// The milestones of a named record, in their order.
-    pub fn of_record(&self, record: RecordId) -> impl Iterator<Item = &Milestone> {
-        let all = self.records.iter();
-        all.filter(move |milestone| matches!(milestone.about, About::Record { id, .. } if id == record))
+    pub fn of_record(&self, record: RecordId) -> &[Milestone] {
+        self.records.get(&record).map_or(&[], Vec::as_slice)
     }
 
     /// Notes a new salt, and what the event does to one of the `named` records.
     pub(super) fn follow_records(&mut self, event: &Event, focus: Focus, named: &[NamedRecord]) {
         use MilestoneKind::{Failed, Forwarded, Hashed, KeySplit, Partitioned, Processed, Stored};
-        /// Enough for each named record to pass a few retry topics.
-        const MAX_OF_RECORDS: usize = 128;
+        /// Enough for a record to pass a few retry topics twice. One that is retried in place fails without end.
+        const MAX_OF_RECORD: usize = 32;
         /// The holds of a salt are over after this time.
         const SALT_SHOWN_US: Micros = 1_000;
         let at_us = event.at;
@@ -191,13 +190,17 @@ impl Milestones {
         };
 
         let mut add = |kind, at_us, id| {
-            if named.iter().any(|record| record.id == id) {
-                if self.records.len() == MAX_OF_RECORDS {
-                    self.records.pop_front();
+            let is_named = |id: &RecordId| named.iter().any(|record| record.id == *id);
+            if is_named(&id) {
+                self.records.retain(|id, _| is_named(id));
+                let milestones = self.records.or_default(id);
+                // The beginning of its way stays, and so does the end.
+                if milestones.len() == MAX_OF_RECORD {
+                    milestones.remove(MAX_OF_RECORD / 2);
                 }
                 let (topic, partition) = (partition.topic, partition.index);
                 let about = About::Record { id, topic, partition };
-                self.records.push_back(Milestone { kind, at_us, about });
+                milestones.push(Milestone { kind, at_us, about });
             }
         };
         match event.fact {

@@ -378,11 +378,28 @@ fn the_milestones_of_a_record_tell_its_way() {
     let playback = crate::playing::open_step("retry-topics", 3, 22 * SECOND);
     let run = playback.run();
     let mug = (run.focus().dictionary().find_key("mug").unwrap(), 1);
-    let milestones = || run.projections().milestones.of_record(mug);
+    let milestones = || run.projections().milestones.of_record(mug).iter();
     let names = Vec::from_iter(milestones().map(|milestone| milestone.kind.name()));
     assert_eq!(names, ["Hash", "Partition", "Write", "Fail", "Forward", "Process"]);
     let sentence = milestones().nth(4).unwrap().sentence(&run.focus().names());
     assert_eq!(sentence, "The record is written to orders-retry-1");
+}
+
+#[test]
+fn a_record_that_fails_without_end_displaces_no_milestones_of_others() {
+    let link = "empty-cluster;retry.delays.ms=100;poison=key:pill;@5=send:anna:good;@6=send:pill:bad";
+    let playback = crate::playing::open(link, 40 * SECOND);
+    let run = playback.run();
+    let names = |key: &str| {
+        let record = (run.focus().dictionary().find_key(key).unwrap(), 1);
+        let milestones = run.projections().milestones.of_record(record).iter();
+        let mut names = Vec::from_iter(milestones.map(|milestone| milestone.kind.name()));
+        names.dedup();
+        names
+    };
+    assert_eq!(names("anna"), ["Hash", "Partition", "Write", "Process"]);
+    assert_eq!(names("pill"), ["Hash", "Partition", "Write", "Fail"]);
+    assert!(run.focus().retries().counters.failed_attempts > 200);
 }
 
 #[test]
@@ -450,6 +467,20 @@ fn the_log_of_a_dead_broker_stays_where_it_was() {
 }
 
 #[test]
+fn a_follower_that_has_just_died_stays_aligned_with_its_leader() {
+    Film::of_step("acknowledged-invisible", 1, PROJECTOR_SIZE).play_clip(|film| {
+        let mut ends = Vec::from_iter(
+            film.drawing
+                .logs
+                .iter()
+                .map(|log| (log.strip.end_offset(), log.strip.pitch)),
+        );
+        ends.dedup();
+        assert_eq!(ends.len(), 1, "{ends:?}");
+    });
+}
+
+#[test]
 fn a_press_on_kill_has_its_effect_at_once() {
     for (step, text) in [(2, "Broker 3 is killed"), (5, "Broker 2 is killed")] {
         let mut film = Film::of_step("broker-dies", step, PHONE_SIZE);
@@ -470,6 +501,8 @@ fn the_stage_follows_a_poison_pill() {
 mod sweep {
     use super::*;
     use partitura_lesson::STORY;
+    use partitura_run::Run;
+    use partitura_run::projections::milestones::Milestone;
 
     fn faults(viewing: Viewing, name: String) -> impl Iterator<Item = String> {
         let all = viewing.faults.into_iter().chain(viewing.brief);
@@ -504,6 +537,69 @@ mod sweep {
             }
         }
         assert!(all.is_empty(), "{}", all.join("\n"));
+    }
+
+    /// Plays random actions on the stage, with a short or a long pause after each. Returns the holds that were shown to
+    /// their end, each with whether its milestone had then happened.
+    fn play_storm(film: &mut Film, seed: u64) -> Vec<(Milestone, bool)> {
+        let mut seen = Vec::new();
+        for turn in 0..12_u64 {
+            let roll = |name: &str, sides: usize| (id_of((seed, turn, name)) >> 20) as usize % sides;
+            let offered = Preset::ALL
+                .into_iter()
+                .filter(|one| one.is_offered(film.playback.run()));
+            let mut intents = Vec::from_iter(offered.map(Intent::Try));
+            for fault in [ProcessFault::Pause, ProcessFault::Resume] {
+                let node = NodeId::Broker(1 + roll("broker", 3) as u8);
+                intents.push(Intent::Act(Command::Process { node, fault }));
+            }
+            film.press(intents.swap_remove(roll("action", intents.len())));
+
+            let mut open: Option<Milestone> = None;
+            for _ in 0..[1, 15, 60, 170][roll("pause", 4)] {
+                film.wait(SECOND / 10);
+                let run = film.playback.run();
+                let hold = run.hold().map(|hold| hold.milestone);
+                if let Some(last) = open.filter(|last| Some(*last) != hold && last.at_us < run.now()) {
+                    let all = &run.projections().milestones;
+                    let happened = match last.about {
+                        About::Failover { partition, .. } => all.of_failover(partition),
+                        About::Salt { .. } => all.of_salt(),
+                        About::Record { id, .. } => all.of_record(id),
+                    };
+                    seen.push((last, happened.contains(&last)));
+                }
+                open = hold;
+            }
+        }
+        seen
+    }
+
+    #[test]
+    fn in_a_storm_each_hold_comes_true_and_the_run_stays_the_same() {
+        let mut kinds = BTreeSet::new();
+        for seed in 0..40 {
+            let mut film = Film::of_stage(PHONE_SIZE);
+            for (milestone, has_happened) in play_storm(&mut film, seed) {
+                assert!(has_happened, "seed {seed}: {milestone:?}");
+                kinds.insert(milestone.kind.name());
+            }
+            film.press(Intent::Settle);
+            let run = film.playback.run();
+            let mut plain = Run::open(run.plan().clone()).unwrap();
+            plain.advance_to(run.now(), || true);
+            assert_eq!(
+                plain.world().trace().digest(),
+                run.world().trace().digest(),
+                "seed {seed}"
+            );
+        }
+        assert!(
+            ["Elect", "Resend", "Salt", "Fail"]
+                .iter()
+                .all(|name| kinds.contains(name)),
+            "{kinds:?}"
+        );
     }
 
     #[test]

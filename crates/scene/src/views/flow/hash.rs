@@ -2,7 +2,7 @@
 //! functions.
 
 use super::layout::Layout;
-use super::sources::{is_keyless, newest_key, partitioners};
+use super::sources::{is_keyless, newest_key, partition_by, partitioners};
 use super::{Flow, names};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
@@ -229,13 +229,8 @@ pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> Revealed {
 /// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys.
 fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Option<HashChain> {
     let partitions = flow.view.routing.partitions;
-    if partitions == 0 {
-        return None;
-    }
+    let partition = partition_by(class, key, partitions)?;
     let rule = class.by_key().hash()?;
-    let part = class.part_of(key).as_bytes();
-    let partition = rule.partition(part, partitions.into())?;
-
     let hash = digits(class, key)?;
     let named_hash = format!("{}: {hash}", rule.algorithm.name());
     let modulo = format!("mod {partitions}");

@@ -143,6 +143,15 @@ fn twelve_partitions_eight_salts_two_groups_and_long_keys_stay_readable() {
     }
 }
 
+#[test]
+fn the_fullest_picture_keeps_its_strips_on_the_narrowest_phone() {
+    let link = "empty-cluster;rate=60;workers=4;failure.policy=retry-topics;dead.letters=on;key=salt:4:anna";
+    let picture = drawing(&open(link, 9 * SECOND), ViewId::Flow, (320.0, 420.0));
+    assert_eq!(picture.faults(), [""; 0]);
+    let widths = Vec::from_iter(picture.logs.iter().map(|log| log.rect.w));
+    assert!(widths.iter().all(|width| *width >= 40.0), "{widths:?}");
+}
+
 mod sweep {
     use super::*;
     use partitura_lesson::{Ask, Scenario};
