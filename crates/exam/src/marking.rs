@@ -50,13 +50,20 @@ impl Marking {
         let found = StudentSubmission::all_in(text);
         let mut surplus = 0;
         let mut unlisted_problems = 0;
+        let has_no_link = format!("{source} has no link of Hand in.");
+        self.problems.retain(|problem| *problem != has_no_link);
         if found.is_empty() {
-            self.problems.push(format!("{source} has no link of Hand in."));
+            self.problems.push(has_no_link);
         }
         for entry in found {
             match entry {
                 Ok(hand_in) if self.submissions.iter().any(|known| **known == hand_in) => {}
-                Ok(hand_in) if self.submissions.len() < Self::MAX => self.take(hand_in),
+                Ok(hand_in) if self.submissions.len() < Self::MAX => {
+                    // The student has sent a good link in place of a damaged one.
+                    let of_student = format!("({}): ", hand_in.name.replace([';', '#'], " "));
+                    self.problems.retain(|problem| !problem.contains(&of_student));
+                    self.take(hand_in);
+                }
                 Ok(_) => surplus += 1,
                 Err(problem) if self.problems.len() < Self::MAX => self.problems.push(format!("{source}, {problem}.")),
                 Err(_) => unlisted_problems += 1,

@@ -342,10 +342,13 @@ fn mark_guess(marking: &Marking, lesson: &str, question: &str, guess: &FirstAnsw
 /// Escapes a cell against formula injection. A spreadsheet detects a formula by the first character, and in some
 /// locales starts a new cell at each `;`.
 fn as_text(cell: &str) -> String {
-    let quote = if cell.starts_with(|first: char| !first.is_alphabetic()) {
-        "'"
-    } else {
-        ""
+    let escaped = |part: &str| {
+        let is_text = part
+            .trim_start_matches(' ')
+            .chars()
+            .next()
+            .is_none_or(char::is_alphabetic);
+        format!("{}{part}", if is_text { "" } else { "'" })
     };
-    format!("{quote}{}", cell.replace(';', ","))
+    Vec::from_iter(cell.split(';').map(escaped)).join(";")
 }

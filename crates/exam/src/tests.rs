@@ -268,7 +268,17 @@ fn a_class_has_a_limit_and_names_are_only_text() {
         .last()
         .unwrap()
         .unwrap();
-    assert_eq!(&last[1], "'=199+1, \"a\"");
+    assert_eq!(&last[1], "'=199+1;' \"a\"");
+}
+
+#[test]
+fn a_good_link_replaces_the_error_about_a_damaged_one_and_the_name_stays_as_it_is() {
+    let good = link("Müller; Ben", &[], "");
+    let mut marking = marking(&good[..good.len() - 9]);
+    assert_eq!(marking.problems.len(), 1);
+    marking.add("mail.txt", &good);
+    assert_eq!(marking.problems, [""; 0]);
+    assert!(MarkSheet::new(&marking).csv().contains("1,Müller; Ben,"));
 }
 
 #[test]
