@@ -76,7 +76,12 @@ impl SampleBias {
             Self::TopKeysOnly(keys) => {
                 format!("If it lists only the top {keys} keys, their real shares are smaller.")
             }
-            Self::NoRepeats => "Every key occurs once. Compaction or removing duplicates hides a hot key.".to_owned(),
+            Self::NoRepeats => {
+                return "Every key occurs once. If that is an id of the record, choose another column as the key. If not, \
+                        the file may not be a fair sample: compaction or removing duplicates hides a hot key. To sample \
+                        the live traffic, run:"
+                    .to_owned();
+            }
         };
         format!("This file may not be a fair sample of the topic. {evidence} To sample the live traffic, run:")
     }
