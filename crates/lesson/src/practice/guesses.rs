@@ -1,9 +1,10 @@
 //! The guesses that were made in lessons, and when a wrong one is asked again.
 
 use super::PathId;
-use crate::{NamedAnswer, Revision, Scenario};
+use crate::{BUILT_IN, NamedAnswer, Revision, STORY, Scenario};
 use partitura_engine::base::ShortMap;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
 /// A person's guess at the question of a lesson step, with the right answer, both worded as in the lesson.
@@ -129,12 +130,17 @@ impl SavedGuesses {
     }
 
     /// Returns the guesses to ask again: the wrong ones at once, because the interview may be tomorrow, and once more
-    /// on a later day. A lesson that was merged into another asks nothing any more.
+    /// on a later day. A lesson that was merged into another asks nothing any more. The newest come first: those of
+    /// the last day, and of those the ones furthest on in the order of the lessons.
     #[must_use]
     pub fn due(&self, today: u32) -> Vec<&JudgedGuess> {
         let mut due = self.judged();
         due.retain(|guess| !guess.is_right || guess.missed_on.is_some_and(|day| day < today));
         due.retain(|guess| Revision::current(&guess.lesson).is_some());
+        sort_by_key(&mut due, |guess| {
+            let mut lessons = STORY.iter().chain(BUILT_IN.iter().map(|(id, _)| id));
+            Reverse((guess.missed_on, lessons.position(|id| *id == guess.step_today().0)))
+        });
         due
     }
 }
@@ -156,6 +162,28 @@ mod tests {
         let saved = guesses.get_mut("salting", "why");
         saved.set_answer(Some(NamedAnswer::Number(1)));
         saved.judge(verdict(is_right), day);
+    }
+
+    #[test]
+    fn the_newest_misses_come_first() {
+        let mut guesses = SavedGuesses::default();
+        for (lesson, day) in [
+            ("retry-topics", 1),
+            ("hot-partition", 2),
+            ("salting", 2),
+            ("broker-dies", 2),
+        ] {
+            let lesson = lesson.to_owned();
+            guesses.get_mut(&lesson, "why").judge(
+                JudgedGuess {
+                    lesson,
+                    ..JudgedGuess::default()
+                },
+                day,
+            );
+        }
+        let lessons = Vec::from_iter(guesses.due(2).into_iter().map(|guess| &*guess.lesson));
+        assert_eq!(lessons, ["broker-dies", "salting", "hot-partition", "retry-topics"]);
     }
 
     #[test]
