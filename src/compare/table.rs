@@ -28,11 +28,11 @@ pub fn ComparisonTable() -> Html {
     let mut table = Comparison::from_runs(page.run(Side::Left), page.run(Side::Right));
     // A printout shows this table even for a single run.
     let is_alone = !page.playback.is_comparing();
-    table.keep_only(|row| match &*chosen {
-        ChosenMetrics::Differing => is_alone || row.differs(),
-        ChosenMetrics::Only(metrics) => metrics.iter().any(|id| id == row.id),
-        ChosenMetrics::All => true,
-    });
+    match &*chosen {
+        ChosenMetrics::Differing if !is_alone => table.keep_differences(),
+        ChosenMetrics::Only(metrics) => table.keep_only(|row| metrics.iter().any(|id| id == row.id)),
+        ChosenMetrics::Differing | ChosenMetrics::All => {}
+    }
     let switch = |text, rows: ChosenMetrics| {
         button("ghost", "equal-figures")
             .on(dispatch.set_callback(move |_| rows.clone()))

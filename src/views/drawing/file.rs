@@ -4,6 +4,7 @@ use super::state::ShownDrawings;
 use crate::browser::thrown_message;
 use crate::context::RunContext;
 use partitura_draw::{Theme, svg_file};
+use partitura_run::Side;
 use partitura_scene::status_line::StatusLine;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
@@ -18,10 +19,17 @@ pub fn svg(context: &RunContext) -> String {
     let page = context.read();
     let shown = context.dispatch::<ShownDrawings>().get();
     let runs = page.playback.runs().iter();
-    // A still is one side's picture without its animations. Its captions are the status line, and the news beside it.
-    let still = |(side, _)| {
-        let still = shown.of(side)?.still();
-        let Some(line) = StatusLine::from_playback(&page.playback, side, &context.shown(side).symptoms) else {
+    // A still is one side's picture without its animations. Its captions are its title in a comparison, the status line,
+    // and the news beside it.
+    let still = |(side, _): (Side, _)| {
+        let mut still = shown.of(side)?.still();
+        let own = context.shown(side);
+        let mut line = StatusLine::from_playback(&page.playback, side, &own.symptoms);
+        if let Some(contrast) = context.contrast() {
+            still = still.with_caption(contrast.titles.or_left(side));
+            line = line.map(|line| line.beside_other_run(&own.symptoms, &context.shown(side.other()).symptoms));
+        }
+        let Some(line) = line else {
             return Some(still);
         };
         let still = still.with_caption(&line.text);

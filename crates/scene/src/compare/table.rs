@@ -9,6 +9,9 @@ use partitura_run::{Run, Side};
 
 use partitura_engine::sim::Focus;
 
+/// Waits that add up to less than this apart differ by chance, such as those for the first metadata.
+const CHANCE_US: u64 = 100_000;
+
 /// The table that compares the metrics of two runs, divided into sections.
 #[derive(Debug, Clone, PartialEq, Default)]
 #[allow(missing_docs)] // Plain data.
@@ -70,6 +73,14 @@ impl Comparison {
         });
     }
 
+    /// Removes the rows that are equal. After an outage, that of lost records stays: that neither run lost any is the point.
+    pub fn keep_differences(&mut self) {
+        let mut rows = self.groups.iter().flat_map(|section| &section.rows);
+        let had_outage = rows
+            .any(|row| row.id == Metric::UNAVAILABLE_MS.name && row.left.value.max(row.right.value) >= Some(CHANCE_US));
+        self.keep_only(|row| row.differs() || (had_outage && row.id == Metric::LOST.name));
+    }
+
     /// Compares the current metrics of two runs.
     #[must_use]
     pub fn from_runs(left: &Run, right: &Run) -> Self {
@@ -83,7 +94,10 @@ impl Comparison {
                 .each_mut()
                 .map(|side| cell(side.get(metric, None, None), metric.unit));
             let about = capitalised(metric.about) + ".";
-            let row = row(metric.name, compared.label, &about, compared.better, cells);
+            let [left_us, right_us] = cells.each_ref().map(|cell| cell.value.unwrap_or(0));
+            let is_chance = metric.unit == Unit::Ms && left_us.abs_diff(right_us) < CHANCE_US;
+            let better = if is_chance { Better::Neither } else { compared.better };
+            let row = row(metric.name, compared.label, &about, better, cells);
             match groups.last_mut().filter(|group| group.title == compared.section) {
                 Some(group) => group.rows.push(row),
                 None => groups.push(ComparedSection {
@@ -291,6 +305,27 @@ mod tests {
             .sum();
         let table = Comparison::from_runs(&run, &run);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
+    }
+
+    #[test]
+    fn an_ordinary_crash_shows_that_nothing_is_lost_and_no_winner_by_chance() {
+        let [mut left, mut right] = ["1", "all"].map(|acks| run(&[("acks", acks), ("replication.factor", "3")]));
+        let has_lost_row = |left: &Run, right: &Run| {
+            let mut table = Comparison::from_runs(left, right);
+            assert_eq!(find(&table, "blocked_ms").better, None);
+            table.keep_differences();
+            table
+                .groups
+                .iter()
+                .flat_map(|group| &group.rows)
+                .any(|row| row.id == "lost")
+        };
+        assert!(!has_lost_row(&left, &right));
+        for run in [&mut left, &mut right] {
+            run.act(parse_action("crash:b1").unwrap()).unwrap();
+            run.advance_to(20_000_000, || true);
+        }
+        assert!(has_lost_row(&left, &right));
     }
 
     #[test]
