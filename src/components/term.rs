@@ -85,6 +85,15 @@ impl Component for Term {
             let next = event.related_target().and_then(|next| next.dyn_into::<Node>().ok());
             (!whole.get()?.contains(next.as_ref())).then_some(TermMsg::Hide)
         });
+        let word = self.word.clone();
+        let on_escape = link.batch_callback(move |event: KeyboardEvent| {
+            if event.key() != "Escape" {
+                return None;
+            }
+            // The link in the explanation may have the focus, and is about to go.
+            word.cast::<web_sys::HtmlElement>()?.focus().ok();
+            Some(TermMsg::Hide)
+        });
         html! {
             <span
                 ref={self.whole.clone()}
@@ -92,7 +101,7 @@ impl Component for Term {
                 // A finger leaves as soon as it is lifted, which would hide the explanation at once.
                 onpointerleave={link.batch_callback(|event: PointerEvent| (event.pointer_type() != "touch").then_some(TermMsg::Hide))}
                 onfocusout={on_leave}
-                onkeydown={link.batch_callback(|event: KeyboardEvent| (event.key() == "Escape").then_some(TermMsg::Hide))}
+                onkeydown={on_escape}
             >
                 <span
                     ref={self.word.clone()}

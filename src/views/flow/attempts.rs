@@ -5,10 +5,13 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::focus::focus_picture;
 use crate::components::icon::Icon;
 use crate::context::{Pace, use_run};
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::{document, window};
 use partitura_format::clock_ms;
 use partitura_run::intent::Intent;
 use partitura_run::{RecordName, Side};
 use partitura_scene::views::flow::attempts::{Attempt, AttemptResult, RecordAttempts};
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -42,21 +45,31 @@ pub(super) fn AttemptList(AttemptListProps { side, name }: &AttemptListProps) ->
         let redrive = button("quiet", "redrive-this").title("Send this dead letter back");
         redrive.on(onclick).text("Redrive")
     });
-    let onkeydown = {
+    // A click opens the list without giving it the focus, so Escape is caught at the window.
+    use_effect_with(context.clone(), {
         let close = close.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                // On the page, Escape would also end a presentation.
-                event.stop_propagation();
-                close.emit(());
-            }
+        move |_| {
+            let options = EventListenerOptions::run_in_capture_phase();
+            let listener = EventListener::new_with_options(&window(), "keydown", options, move |event| {
+                let is_covered = matches!(document().query_selector("dialog[open], .menu"), Ok(Some(_)));
+                if event
+                    .dyn_ref::<KeyboardEvent>()
+                    .is_some_and(|event| event.key() == "Escape")
+                    && !is_covered
+                {
+                    // On the page, Escape would also end a presentation.
+                    event.stop_propagation();
+                    close.emit(());
+                }
+            });
+            move || drop(listener)
         }
-    };
+    });
 
     let label = format!("Attempts of {}", name.label());
     let rows: Vec<TableRow> = record.attempts.iter().map(row).collect();
     html! {
-        <section class="record-attempts" tabindex="0" role="group" aria-label={label} data-testid="attempts" {onkeydown}>
+        <section class="record-attempts" tabindex="0" role="group" aria-label={label} data-testid="attempts">
             <header>
                 <h2>{ name.label() }</h2>
                 { redrive }
