@@ -2,6 +2,7 @@
 
 mod address_bar;
 mod back_bar;
+mod double_tap;
 mod file_field;
 mod frames;
 mod header;
@@ -93,8 +94,13 @@ fn App() -> Html {
             context.redraw();
         });
         let watch = SystemWatch::new(move || on_system_theme.emit(()));
-        // The frame loop, the shortcuts and the watch on the system theme each last until they are dropped.
-        let kept = (Frames::start(context), shortcuts::listen(context), watch);
+        // The frame loop and the listeners each last until they are dropped.
+        let kept = (
+            Frames::start(context),
+            shortcuts::listen(context),
+            double_tap::guard(),
+            watch,
+        );
         move || drop(kept)
     });
     use_store_events();

@@ -317,7 +317,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
         let is_homework = shown.path == Some(PathId::Assignment) && !shown.is_file;
         let on_intent = shown.on_intent.clone();
         let show = Callback::from(move |_| {
-            // The second half of a double tap on Next lands on this button, and only a first answer counts.
+            // Only a first answer counts.
             if !is_homework || gloo::dialogs::confirm("Show the answer? You can then no longer guess.") {
                 on_intent.emit(Intent::Answer(GivenAnswer::Pass));
             }
