@@ -6,6 +6,7 @@ mod report;
 use crate::browser::take_import_request;
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, RunContext, use_run};
+use crate::views::open_key_file;
 use gloo::events::EventListener;
 use input::{Paste, PasteBox};
 use partitura_run::intent::Intent;
@@ -46,6 +47,14 @@ pub fn open(context: &RunContext) {
     spawn_local(async move { dispatch.reduce_mut(|state| state.is_open = true) });
 }
 
+/// Whether the file is a table or a dump of records, by its name. No tool describes a cluster in those formats.
+fn has_keys(file: &gloo::file::File) -> bool {
+    let name = file.name().to_lowercase();
+    [".csv", ".tsv", ".jsonl", ".ndjson"]
+        .iter()
+        .any(|end| name.ends_with(end))
+}
+
 /// Whether the dialog covers the page.
 #[hook]
 pub fn use_is_open() -> bool {
@@ -56,7 +65,8 @@ pub fn use_is_open() -> bool {
 #[partitura_component::component]
 pub fn ImportDialog() -> Html {
     let (state, dispatch) = use_store::<ImportState>();
-    let is_at_start = use_run(Pace::Still).read().layout.is_at_start;
+    let context = use_run(Pace::Still);
+    let is_at_start = context.read().layout.is_at_start;
     let on_paste = dispatch.reduce_mut_callback_with(ImportState::replace_paste);
     use_effect_with(is_at_start, {
         let dispatch = dispatch.clone();
@@ -69,10 +79,14 @@ pub fn ImportDialog() -> Html {
                     state.opens_at_start = false;
                 });
             }
-            let answer_request = move || {
-                if let Some(files) = take_import_request() {
+            let answer_request = move || match take_import_request().as_deref() {
+                None => {}
+                Some([file]) if has_keys(file) && !dispatch.get().is_open => {
+                    open_key_file(&context, AsRef::<web_sys::File>::as_ref(file).clone());
+                }
+                Some(files) => {
                     dispatch.reduce_mut(|state| state.is_open = true);
-                    input::read_files(files, on_paste.clone());
+                    input::read_files(files.to_vec(), on_paste.clone());
                 }
             };
             // The start page can request the dialog before the app has loaded.

@@ -23,6 +23,8 @@ pub struct ExplorerProps {
     /// Whether the view is open. The view keeps its data while it is closed.
     pub open: bool,
     pub run: Rc<RunLoad>,
+    /// A file to import, which is taken out.
+    pub dropped: Rc<std::cell::RefCell<Option<web_sys::File>>>,
     /// The key whose partitioning is shown, and its encoding.
     pub typed: (String, KeyEncoding),
     /// Called when the user changes the key or its encoding.
@@ -300,6 +302,12 @@ fn dropped(event: &DragEvent) -> Option<ExplorerMsg> {
     Some(msg)
 }
 
+fn take_dropped_file(ctx: &Context<Explorer>) {
+    if let Some(file) = ctx.props().dropped.take() {
+        ctx.link().send_message(ExplorerMsg::File(file));
+    }
+}
+
 impl Component for Explorer {
     type Message = ExplorerMsg;
     type Properties = ExplorerProps;
@@ -308,12 +316,14 @@ impl Component for Explorer {
         let mut explorer = Self::default();
         (explorer.key, explorer.encoding) = ctx.props().typed.clone();
         explorer.refresh(ctx.props());
+        take_dropped_file(ctx);
         explorer
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &ExplorerProps) -> bool {
         let props = ctx.props();
         (self.key, self.encoding) = props.typed.clone();
+        take_dropped_file(ctx);
         let is_other_load = props.run != old.run || props.open != old.open;
         if is_other_load {
             self.refresh(props);

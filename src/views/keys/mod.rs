@@ -9,17 +9,33 @@ mod own_keys;
 mod rows;
 mod symptom;
 
-use crate::context::{Pace, PageState, use_run};
+use crate::context::{Pace, PageState, RunContext, address, use_run};
 use explorer::Explorer;
 use partitura_engine::setup::Setting;
 use partitura_keys::KeyEncoding;
-use partitura_lesson::ViewId;
+use partitura_lesson::{STAGE, ViewId};
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run, Side};
 use partitura_scene::computation::stale_metadata;
 use partitura_scene::views::keys::run_load::{RunLoad, RunLoadKey};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::{Store, use_store_value};
+
+/// A file of keys that was dropped outside the view. The view takes it out.
+#[derive(Default, Clone, PartialEq, Store)]
+struct DroppedFile(Rc<RefCell<Option<web_sys::File>>>);
+
+/// Opens the view with the keys in `file`. The start page has no run to show it beside, so that opens the free mode.
+pub fn open_key_file(context: &RunContext, file: web_sys::File) {
+    context.dispatch().set(DroppedFile(Rc::new(Some(file).into())));
+    if context.read().layout.is_at_start {
+        address::open_fragment(&format!("v1;scenario={STAGE};room={}", ViewId::Keys.name()));
+    } else {
+        context.open_view(ViewId::Keys);
+    }
+}
 
 /// Renders the *Keys* view, or nothing while another view is open.
 #[partitura_component::component]
@@ -29,6 +45,7 @@ pub fn KeysView() -> Html {
     let context = use_run(if is_open { Pace::Controls } else { Pace::Still });
     // The run's keys and their weights. They outlast closing the view, so that `Explorer` stays mounted with its data.
     let cached_load = use_mut_ref(|| None::<Rc<RunLoad>>);
+    let dropped = use_store_value::<DroppedFile>();
     let page = context.read();
     let mut cached_load = cached_load.borrow_mut();
     if is_open {
@@ -61,6 +78,7 @@ pub fn KeysView() -> Html {
             open={is_open}
             typed={page.layout.key.clone().unwrap_or_else(|| (hottest(&load), KeyEncoding::Text))}
             run={load}
+            dropped={dropped.0.clone()}
             {on_key}
             {on_play}
             on_use={context.on_change(|page, settings: Vec<_>| play_load(page, &settings))}
