@@ -29,6 +29,7 @@ mod presets;
 mod search;
 mod site;
 mod slides;
+mod stage;
 mod start;
 mod store;
 mod timeline;

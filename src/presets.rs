@@ -1,4 +1,4 @@
-//! The buttons above the picture, in the free mode and on the stage.
+//! The buttons above the picture in the workbench of the free mode, and their number keys, which the stage has too.
 
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
@@ -10,7 +10,8 @@ use yew::prelude::*;
 #[partitura_component::component]
 pub fn Presets() -> Html {
     let context = use_run(Pace::Still);
-    let has_presets = context.read().has_presets();
+    let page = context.read();
+    let has_presets = page.has_presets() && !page.playback.mode().is_stage();
     html! { if has_presets { <Buttons /> } }
 }
 
@@ -37,7 +38,7 @@ fn Buttons() -> Html {
     html! {
         <div class="presets" role="group" aria-label="Things to try" data-screen-only="">
             <ul>{ for buttons }</ul>
-            if !page.playback.mode().is_stage() && !page.layout.is_presenting {
+            if !page.layout.is_presenting {
                 { compare.html(html! { <span>{ "Compare acks " }<small>{ "(new run)" }</small></span> }) }
             }
         </div>
@@ -51,6 +52,6 @@ pub fn press(context: &RunContext, preset: Preset) {
     drop(page);
     if is_offered {
         context.execute(Intent::Try(preset));
-        context.open_view(preset.view());
+        context.open_view(preset.tab().view());
     }
 }

@@ -42,9 +42,10 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     for subject in list(index, "subject")? {
         entries.extend(list(subject, "lesson")?);
     }
-    // The empty cluster is built in like a lesson, but no subject lists it.
+    // The stage's run and the empty cluster are built in like lessons, but no subject lists them.
+    let stage = field(index, "stage")?;
     let empty = field(index, "empty")?;
-    entries.push(empty);
+    entries.extend([stage, empty]);
 
     let mut ids = Vec::new();
     let mut files = String::new();
@@ -79,11 +80,14 @@ fn built_in(index: &DeValue) -> Outcome<String> {
         const QUESTIONS: [&str; {count}] = {questions:?};
         /// Id of a cluster without events or load, for experiments. It is not a lesson.
         pub const EMPTY: &str = {empty:?};
+        /// Id of the run of the stage. It is not a lesson.
+        pub const STAGE: &str = {stage:?};
         /// Id of the lesson that a link opens if it names none.
         pub const DEFAULT: &str = {default:?};
         /// The lessons of the path before an interview, in its order.
         pub const BEFORE_AN_INTERVIEW: [&str; {interview_count}] = {interview:?};",
         count = ids.len(),
+        stage = text(stage, "id")?,
         interview_count = interview.len(),
         empty = text(empty, "id")?,
     ))

@@ -9,9 +9,8 @@ use crate::components::transport::{self, ClockNodes};
 use crate::context::{MenuKind, Pace, PageState, PanelTab, RunContext, address, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
-use crate::timeline::revert_button;
+use crate::stage::StageTabs;
 use partitura_lesson::ViewId;
-use partitura_run::intent::UndoDirection;
 use yew::prelude::*;
 
 /// Renders the header of a run: the menu of lessons, the views, the playback controls and the buttons. A lesson, the
@@ -86,22 +85,25 @@ fn to_lesson(context: &RunContext) -> Html {
 }
 
 fn stage_controls(context: &RunContext, page: &PageState) -> Html {
-    let playback = &page.playback;
-    let on_intent = context.on_intent();
-    html! {
-        <>
-            if playback.step().is_some() { { to_lesson(context) } }
-            { transport::play(playback.is_playing(), &on_intent) }
-            { revert_button(UndoDirection::Undo, playback.next_change(UndoDirection::Undo), &on_intent) }
-        </>
-    }
+    html! { <><StageTabs />if page.playback.step().is_some() { { to_lesson(context) } }</> }
 }
 
 fn stage_actions(context: &RunContext) -> Html {
+    let share = button("ghost share", "share")
+        .label("Share")
+        .title("A link to this tab, at this moment")
+        .on(context.callback(|context, _| hand_out(context)));
     let present = button("ghost present", "present")
         .title("Large type for a projector (P)")
         .on(context.callback(|context, _| crate::slides::toggle(context)));
-    html! { <>{ present.text("Present") }{ workbench(context, "quiet try").pressed(false).text("Workbench") }</> }
+    let workbench = workbench(context, "ghost workbench").pressed(false).label("Workbench");
+    html! {
+        <>
+            { share.html(with_icon(Icon::Link, "Share")) }
+            { present.text("Present") }
+            { workbench.html(with_icon(Icon::Tools, "Workbench")) }
+        </>
+    }
 }
 
 fn workbench(context: &RunContext, class: &'static str) -> Button {

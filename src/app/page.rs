@@ -16,6 +16,7 @@ use crate::panel::{self, Panel};
 use crate::practice::mock::MockClock;
 use crate::presets::Presets;
 use crate::slides::Slide;
+use crate::stage::{FixesTable, StageBar, StageFoot};
 use crate::timeline::Timeline;
 use crate::views::{KeysView, Picture};
 use gloo::timers::callback::Timeout;
@@ -35,7 +36,7 @@ pub(super) fn Page() -> Html {
     let shown = context.shown(Side::Left);
     let layout = &page.layout;
     let is_interview = page.is_interview();
-    // The stage is the mode with only the picture and a few actions.
+    // The stage is the mode with only the picture and its controls.
     let is_stage = page.playback.mode().is_stage();
     let is_lesson = page.playback.is_lesson();
     let has_timeline = if is_lesson {
@@ -143,6 +144,7 @@ fn Stage() -> Html {
                 { caption::view(playback, &on_intent) }
                 <Picture side={Side::Left} />
             }
+            if playback.mode().is_stage() { <FixesTable /><StageBar /><StageFoot /> }
             <Seeking />
         </main>
     }

@@ -6,7 +6,7 @@ use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
 use partitura_handbook::HandbookAddress;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
-use partitura_lesson::{DEFAULT, EMPTY, Revision, Scenario, Speed, ViewId, link_to_current};
+use partitura_lesson::{DEFAULT, EMPTY, Revision, STAGE, Scenario, Speed, ViewId, link_to_current};
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem, LinkedPage, MovedLink};
@@ -118,21 +118,20 @@ fn run_fragment() -> String {
 /// in this module.
 pub fn scenario() -> Revision {
     if is_start() {
-        empty_cluster()
+        stage()
     } else {
         Link::scenario_of(&run_fragment())
     }
 }
 
-/// Today's revision of the cluster without a lesson.
-fn empty_cluster() -> Revision {
-    Revision::current(EMPTY).expect("invariant scenario-is-valid: the empty cluster is built in")
+/// Today's revision of the stage's run.
+fn stage() -> Revision {
+    Revision::current(STAGE).expect("invariant scenario-is-valid: the stage is built in")
 }
 
 /// The run on the start page.
 pub fn live() -> Playback {
-    live::playback(built_in(empty_cluster()), prefers_reduced_motion())
-        .expect("invariant start-page-plays: a test plays it")
+    live::playback(built_in(stage()), prefers_reduced_motion()).expect("invariant start-page-plays: a test plays it")
 }
 
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.
@@ -180,10 +179,8 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
             },
             playback: Some(playback),
             link_state: LinkedPage {
-                // The free mode opens on the view *System*, unless the link names a view or a time.
-                view_id: link
-                    .view_id
-                    .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),
+                view_id: link.view_id.or_else(|| default_view(&link)),
+                stage: link.stage,
                 key: link.view_key,
                 record: link.record,
                 encoding: link.view_as,
@@ -197,6 +194,17 @@ pub(super) fn open(is_first: bool) -> OpenedLink {
             lines: vec![problem],
             ..link_problems(&problems, &format!("It cannot be played: {otherwise}"))
         }),
+    }
+}
+
+/// Returns the view of a link to the free mode that names neither a view nor a tab.
+fn default_view(link: &Link) -> Option<ViewId> {
+    if !link.is_free_mode() || link.stage.is_some() {
+        None
+    } else if link.scenario == STAGE {
+        Some(ViewId::Flow)
+    } else {
+        link.at_us.is_none().then_some(ViewId::System)
     }
 }
 
@@ -319,7 +327,7 @@ pub fn push(address: &str) {
 pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
     let path = if before_interview { ";path=interview" } else { "" };
     let wanted = match scenario {
-        EMPTY => format!("#{FREE_MODE}"),
+        STAGE => format!("#{FREE_MODE}"),
         _ => format!("#v1;scenario={scenario}{path}"),
     };
     fragment() != wanted && gloo::utils::window().location().set_hash(&wanted).is_ok()

@@ -92,16 +92,12 @@ pub fn line(playback: &Playback, symptoms: &Symptoms) -> StatusLine {
 /// Renders the row above the picture: the status line, the metric, what lies ahead, and the button that plays the clip.
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
-    // The predicted result of the last change, if it is still in the future. `Some(None)` shows the button without a
-    // text.
-    let ahead = playback.ahead().map(|ahead| {
-        // The stage does not give away what a class is waiting for.
-        if playback.mode().is_stage() {
-            return None;
-        }
+    // The predicted result of the last change, if it is still in the future. The stage has *Next* instead, which does not
+    // give away what a class is waiting for.
+    let ahead = playback.ahead().filter(|_| !playback.mode().is_stage()).map(|ahead| {
         let rounded_seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
         let wait = time_exact(rounded_seconds * 1_000_000);
-        Some(format!("In {wait}: {}.", ahead.text))
+        format!("In {wait}: {}.", ahead.text)
     });
     let is_watching_lesson = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();

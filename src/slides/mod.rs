@@ -9,6 +9,7 @@ pub use window::{SlideWindow, toggle_full_screen};
 
 use crate::context::{Notices, PageState, RunContext, address};
 use partitura_exam::ready_class;
+use partitura_lesson::ListedLesson;
 use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;
 use partitura_scene::lesson::order::{NextLesson, next_after};
@@ -21,6 +22,8 @@ struct SlidesState {
     beat: (Beat, u64),
     /// How often the user has switched the slide to its next metric.
     turns: usize,
+    /// The lessons that the forward key has opened, the last one last, each with the address that was left for it.
+    left_for: Vec<(&'static str, String)>,
 }
 
 impl SlidesState {
@@ -43,6 +46,7 @@ enum Msg {
     },
     NextNumber,
     BackToLesson,
+    Share,
     FullScreen,
     Leave,
 }
@@ -55,6 +59,7 @@ fn update(context: &RunContext, msg: Msg) {
             .dispatch()
             .reduce_mut(|state: &mut SlidesState| state.turns += 1),
         Msg::BackToLesson => context.change(PageState::back_to_lesson),
+        Msg::Share => crate::dialogs::share::open(context, false),
         Msg::FullScreen => window::toggle_full_screen(),
         Msg::Leave => toggle(context),
     }
@@ -79,16 +84,27 @@ pub fn turn(context: &RunContext, is_forward: bool) {
     // The ready-made class is a series of parts, and this is the open one, if any. Turning past either end of its
     // lesson opens the neighbouring part.
     let part = class_part(&page);
-    let is_first_step = page.playback.step_number() == 0;
+    let is_first_step = page.playback.is_lesson() && page.playback.step_number() == 0;
     let next = match is_forward {
         true => beat.forward(&page.playback),
         false => beat.back(&page.playback),
     };
+    let way_back = dispatch.get().left_for.last().cloned();
+    let way_back = way_back.filter(|(id, _)| {
+        let first_step = ListedLesson::step_after_recap(id).unwrap_or(1);
+        *id == page.playback.run().scenario().id
+            && page.playback.is_lesson()
+            && page.playback.step_number() < first_step
+    });
     // The moves below change the page, so its borrow must end.
     drop(page);
     match next {
         Move::Do(Intent::PreviousStep) if is_first_step && let Some(part) = part => {
             address::open_fragment(&ready_class::address_of(part.saturating_sub(1)));
+        }
+        Move::Do(Intent::PreviousStep) if let Some((_, fragment)) = way_back => {
+            dispatch.reduce_mut(|state| state.left_for.pop());
+            address::open_fragment(&fragment);
         }
         Move::NextLesson if let Some(part) = part => address::open_fragment(&ready_class::address_of(part + 1)),
         Move::Do(intent) => context.execute(intent),
@@ -106,6 +122,8 @@ pub fn turn(context: &RunContext, is_forward: bool) {
             let next = next_lesson(&context.read());
             let path = context.read().layout.path;
             if let Some(next) = next {
+                let here = context.read().link().to_fragment();
+                dispatch.reduce_mut(|state| state.left_for.extend(here.ok().map(|here| (next.id, here))));
                 address::open_fragment(&next.address);
             } else if let Some([_, way_back, _]) = path.map(PathId::row) {
                 address::open_fragment(way_back);

@@ -7,6 +7,7 @@ use crate::components::metric::{MetricDisplay, MetricForm};
 use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{attempts, control, text};
+use crate::stage::StageTabs;
 use partitura_format::clock_s;
 use partitura_lesson::{Ask, Text};
 use partitura_run::intent::Intent;
@@ -105,6 +106,7 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             .on(press)
             .icon(icon)
     };
+    let is_stage = playback.mode().is_stage();
     let position = if playback.is_lesson() && playback.step().is_some() {
         // It is the user's turn once they have used the step's control, such as a slider. A step has no title while
         // that would give its answer away.
@@ -121,14 +123,15 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
         <footer class="slide-foot">
             { key("back", "Back", Msg::Turn { is_forward: false }, Icon::Chevron) }
             { transport::play(playback.is_playing(), &on.reform(Msg::Intent)) }
-            if playback.is_lesson() {
+            if playback.is_lesson() || is_stage {
                 { key("next", "Next", Msg::Turn { is_forward: true }, Icon::Chevron) }
             } else {
                 { key("step", "Next event", Msg::Intent(Intent::StepEvent), Icon::Step) }
             }
             <p data-testid="slide-place">{ position }</p>
+            if is_stage { <StageTabs /> }
             // The predicted result of the user's last change is still in the future.
-            if playback.ahead().is_some() {
+            if playback.ahead().is_some() && !is_stage {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook)))
                     .text("Go to the result") }
             }

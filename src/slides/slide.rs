@@ -12,6 +12,7 @@ use crate::lesson::Task;
 use crate::lesson::caption::time_symbol;
 use crate::lesson::control::StepControl;
 use crate::presets::Presets;
+use crate::stage::{Counters, FixesTable, StageBar};
 use crate::views::Picture;
 use partitura_lesson::Detail;
 use partitura_run::{Run, Side};
@@ -53,7 +54,9 @@ pub fn Slide() -> Html {
             None => html! {
                 <>
                     { parts::caption(playback, &shown.symptoms, &on) }
-                    if let Some(metric) = playback.metric() {
+                    if playback.mode().is_stage() {
+                        <Counters />
+                    } else if let Some(metric) = playback.metric() {
                         // The step's own metric is fixed, so a click does not change it.
                         { parts::number(metric, true, &on) }
                     } else if lag_matters {
@@ -78,7 +81,10 @@ pub fn Slide() -> Html {
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
             if playback.is_lesson() && state.beat(&page) != Beat::Remember { <StepControl /> }
-            if !page.layout.is_embedded { <Presets /> }
+            if !page.layout.is_embedded {
+                <Presets />
+                if playback.mode().is_stage() { <FixesTable /><StageBar /> }
+            }
             { time_symbol(playback) }
             { parts::foot(playback, way_out(&page, &on), &on) }
         </main>
@@ -91,7 +97,9 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
     if !page.layout.is_embedded {
         let full_screen = button("ghost full-screen", "").on(on.reform(|_| Msg::FullScreen));
         let leave = button("ghost leave", "leave").on(on.reform(|_| Msg::Leave));
-        return html! { <>if has_full_screen() { { full_screen.text("Full screen (F)") } }{ leave.text("Leave (P)") }</> };
+        let share = button("ghost", "share").on(on.reform(|_| Msg::Share));
+        let share = page.playback.mode().is_stage().then(|| share.text("Share"));
+        return html! { <>{ share }if has_full_screen() { { full_screen.text("Full screen (F)") } }{ leave.text("Leave (P)") }</> };
     }
     // Link to the same moment of the run, without `?embed`.
     // Until the viewer changes something, the address still describes the run.

@@ -3,13 +3,15 @@
 use crate::browser::prefers_reduced_motion;
 use crate::components::button::button;
 use crate::components::size::use_size;
-use crate::context::{Pace, address, use_run};
+use crate::context::{Pace, PageState, address, use_run};
 use crate::dialogs::import_cluster;
 use crate::views::drawing::DrawnPicture;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_run::link::Link;
 use partitura_run::preset::Preset;
+use partitura_run::stage::StageLink;
 use partitura_scene::lesson::live;
 use yew::prelude::*;
 
@@ -56,12 +58,28 @@ pub(super) fn Live() -> Html {
         let press = context.on_change(move |page, _| live::press(&mut page.playback, preset, prefers_reduced_motion()));
         button("", "").disabled(preset != next).on(press).text(preset.name())
     };
+    // The picture is the stage's run, which goes on there with all its controls.
+    let open_stage = context.callback(|context, _| {
+        let link = Link {
+            stage: Some(StageLink::default()),
+            ..context.read().playback.link()
+        };
+        if let Ok(fragment) = link.to_fragment() {
+            address::push(&format!("{}#{fragment}", crate::browser::home()));
+            context.open_address();
+            // A link with a moment opens paused.
+            if !prefers_reduced_motion() {
+                context.change(PageState::play);
+            }
+        }
+    });
     let caption = live::caption(playback.run());
     html! {
         <>
             <div class="live-picture moving" ref={container} style={size.map(|(width, _)| format!("--scale:{:.4}", live::scale(width)))}>
                 if let Some(size) = size {
                     <DrawnPicture view={ViewId::Flow} side={Side::Left} size={live::size(size)} is_preview=true />
+                    { button("live-open", "open-stage").label("Open this picture with its controls").on(open_stage).text("") }
                 }
             </div>
             if size.is_some() {

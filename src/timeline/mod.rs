@@ -5,6 +5,7 @@ mod lanes;
 mod scrubber;
 mod tools;
 
+pub use scrubber::Scrubber;
 pub use tools::revert_button;
 
 use crate::components::button::button;

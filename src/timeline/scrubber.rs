@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The slider on the timeline that seeks in the run. Its value is a percentage of the timeline's length.
 #[partitura_component::component]
-pub(super) fn Scrubber() -> Html {
+pub fn Scrubber() -> Html {
     // The arrow keys start from the slider's value, so it is updated often while it has the focus. Otherwise only a
     // screen reader uses the value, and a slow pace is enough.
     let has_focus = use_state_eq(|| false);

@@ -15,10 +15,11 @@ use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Registrable, Spawnable, WorkerBridge};
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::Report;
-use partitura_jobs::{Job, JobReply, SentDesign};
+use partitura_jobs::{Job, JobReply, SentDesign, SentRun};
 use partitura_judge::{Objection, TestOutcome, TestRun};
 use partitura_lesson::{Revision, Scenario, Solution};
 use partitura_run::metric_change::MetricChange;
+use partitura_run::stage::FixTable;
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 use yew::platform::spawn_local;
 
@@ -123,6 +124,14 @@ impl JobWorker {
         }
         match self.run(Job::Solve(file)).await? {
             JobReply::Solutions(solutions) => Ok((lesson, solutions)),
+            _ => Err(STOPPED.to_owned()),
+        }
+    }
+
+    /// Plays each fix for the hot key of `run`. `Err` holds a message for the user.
+    pub async fn compare_fixes(&mut self, run: SentRun) -> Result<FixTable, String> {
+        match self.run(Job::CompareFixes(run)).await? {
+            JobReply::Fixes(table) => Ok(table),
             _ => Err(STOPPED.to_owned()),
         }
     }

@@ -4,7 +4,7 @@ use crate::experiment::Experiment;
 use crate::plan::Plan;
 use crate::{Result, variation};
 use partitura_engine::setup::did_you_mean;
-use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
+use partitura_lesson::{BUILT_IN, Scenario, is_free_mode};
 use partitura_run::link::Link;
 
 /// Reads an experiment from each of `sources`, which are lessons, files or links. If there are none, takes all lessons
@@ -29,7 +29,7 @@ pub(crate) fn read_all(sources: &[String]) -> Result<Vec<Experiment>> {
 
 /// All built-in lessons, in reading order.
 pub(crate) fn lessons() -> impl Iterator<Item = Scenario> {
-    let ids = BUILT_IN.iter().map(|(id, _)| *id).filter(|id| *id != EMPTY);
+    let ids = BUILT_IN.iter().map(|(id, _)| *id).filter(|id| !is_free_mode(id));
     ids.filter_map(Scenario::built_in)
 }
 

@@ -221,5 +221,9 @@ fn key_rule(rule: &KeyRule) -> String {
         ),
         KeyRule::TimeSalt { bucket_ms } => format!("salt each key: it adds # and the time divided by {bucket_ms} ms."),
         KeyRule::Compound { part, .. } => format!("make each key of what the record is about, a |, and its {part}."),
+        KeyRule::PerSubject(rules) => {
+            let own = |(subject, rule): &(String, KeyRule)| format!(" For {subject}, it must {}", key_rule(rule));
+            key_rule(&KeyRule::Subject) + &String::from_iter(rules.iter().map(own))
+        }
     }
 }

@@ -2,6 +2,7 @@
 //! files of its own.
 
 use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::{Cluster, Report};
 use partitura_judge::{Design, Examiner, Objection, TestOutcome, TestRun};
@@ -10,6 +11,7 @@ use partitura_lesson::{Revision, Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
 use partitura_run::link::{Link, Origin};
 use partitura_run::metric_change::MetricChange;
+use partitura_run::stage::{FixTable, compare_fixes};
 use partitura_run::{Plan, Run};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -47,6 +49,8 @@ pub enum Job {
     Mark(String, u32, String),
     /// Plays the designs of a mock interview, and its follow-ups. The reply is [`JobReply::MockRuns`].
     FollowUp(MockSubmission),
+    /// Plays each fix for the hot key of a run. The reply is [`JobReply::Fixes`].
+    CompareFixes(SentRun),
 }
 
 /// The result of a [`Job`].
@@ -81,6 +85,8 @@ pub enum JobReply {
     Marks(DesignMarks),
     /// The verdict on each requirement of a mock interview, and the runs of its follow-up questions.
     MockRuns(MockRuns),
+    /// The hot key, and what each fix for it has led to.
+    Fixes(FixTable),
 }
 
 /// A design with its challenge, serialized as a link so that it can be sent to the Web Worker.
@@ -116,11 +122,41 @@ fn link_with_file(plan: &Plan, origin: Option<&Origin>, file: &str) -> Link {
     }
 }
 
-/// A run to export, serialized so that it can be sent to the Web Worker.
+/// A run at one moment, serialized as a link with the lesson's file in it, so that it can be sent to the Web Worker.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentRun(String);
+
+impl SentRun {
+    /// Serializes the run of `plan`. `origin` is the page's. `file` is the text of the run's lesson, even if the lesson is
+    /// built in.
+    #[must_use]
+    pub fn new(plan: &Plan, selection: &Selection, at_us: Micros, origin: Option<&Origin>, file: &str) -> Self {
+        let link = Link {
+            selection: selection.clone(),
+            at_us: Some(at_us),
+            ..link_with_file(plan, origin, file)
+        };
+        Self(link.to_unpacked())
+    }
+
+    fn read(&self) -> Result<(Plan, Selection, Micros), String> {
+        let link = Link::from_unpacked(&self.0).map_err(|problem| problem.to_string())?;
+        Ok((link.plan(link.lesson()), link.selection, link.at_us.unwrap_or(0)))
+    }
+
+    fn compare_fixes(&self) -> Result<JobReply, String> {
+        let (plan, selection, at_us) = self.read()?;
+        let mut run = Run::open(plan)?;
+        run.select(&selection);
+        run.advance_to(at_us, || true);
+        compare_fixes(&mut run).map(JobReply::Fixes)
+    }
+}
+
+/// A run to export.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExportJob {
-    /// The link to the run, with the lesson's file in it.
-    link: String,
+    run: SentRun,
     furthest_us: Micros,
     format: ExportFormat,
 }
@@ -130,23 +166,16 @@ impl ExportJob {
     /// if the lesson is built in.
     #[must_use]
     pub fn new(run: &Run, origin: Option<&Origin>, file: &str, furthest_us: Micros, format: ExportFormat) -> Self {
-        let link = Link {
-            selection: run.selection().clone(),
-            at_us: Some(run.now()),
-            ..link_with_file(run.plan(), origin, file)
-        };
         Self {
-            link: link.to_unpacked(),
+            run: SentRun::new(run.plan(), run.selection(), run.now(), origin, file),
             furthest_us,
             format,
         }
     }
 
     fn start(&self) -> Result<Export, String> {
-        let link = Link::from_unpacked(&self.link).map_err(|problem| problem.to_string())?;
-        let plan = link.plan(link.lesson());
-        let shown_us = link.at_us.unwrap_or(0);
-        Export::new(plan, link.selection, shown_us, self.furthest_us, self.format)
+        let (plan, selection, shown_us) = self.run.read()?;
+        Export::new(plan, selection, shown_us, self.furthest_us, self.format)
     }
 }
 
@@ -184,6 +213,7 @@ impl JobRunner {
                 DesignMarks::in_revision(challenge, file).map(JobReply::Marks)
             }
             Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
+            Job::CompareFixes(run) => run.compare_fixes(),
             Job::FindRisks(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
                 // Reuse the examiner of the same design, because it caches the fault-free start of its last seed.
@@ -305,7 +335,7 @@ mod tests {
             let run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
             let large = format!("{file}# {}", ";%".repeat(Link::MAX_CHARS));
             let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Metrics);
-            let link = Link::from_unpacked(&job.link).unwrap();
+            let link = Link::from_unpacked(&job.run.0).unwrap();
             assert!(link.plan(link.lesson()).setup() == run.plan().setup(), "{id}");
             assert_eq!(link.selection, *run.selection());
         }

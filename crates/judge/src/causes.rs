@@ -158,7 +158,7 @@ fn of_disorder(path: &DeliveryPath) -> Cause {
         let why = match path.design.setup.topics[path.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),
             KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "with a salt".to_owned(),
-            KeyRule::Compound { .. } => format!("with more than the {subject} in the key"),
+            KeyRule::Compound { .. } | KeyRule::PerSubject(_) => format!("with more than the {subject} in the key"),
             KeyRule::Subject => "with this partitioner".to_owned(),
         };
         let topic = the_topic(*topic);

@@ -183,6 +183,11 @@ impl Design {
                 "Against a hot partition, I use a compound key of {subject} and {part}. The trade-off is that \
                  ordering holds only for each such pair."
             ),
+            KeyRule::PerSubject(rules) => format!(
+                "Against a hot partition, I split the key of {}. The trade-off is that such a {subject} loses its \
+                 ordering.",
+                listed(rules.iter().map(|(name, _)| name.clone()))
+            ),
         }
     }
 

@@ -86,6 +86,7 @@ impl Design {
             KeyRule::Subject => return None,
             KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "You salt the key".to_owned(),
             KeyRule::Compound { part, .. } => format!("You use a compound key of {subject} and {part}"),
+            KeyRule::PerSubject(_) => "You split some keys".to_owned(),
             KeyRule::None => format!("No key decides the partition of your {record}s"),
         };
         Some(TradeOff {

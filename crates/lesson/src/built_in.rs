@@ -6,7 +6,7 @@
 use crate::{Revision, Scenario, Text};
 use std::sync::OnceLock;
 
-// `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
+// `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY`, `STAGE` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// The lessons that tell one story about a shop: the first lesson, and the five core subjects. The path before an
@@ -20,6 +20,12 @@ pub const CORE_LESSONS: &[&str] = STORY.split_at(1).1;
 /// A cache of the parsed scenarios. Parsing is slow compared with everything else that a page does with a file, and
 /// pages need the same scenario many times.
 static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];
+
+/// Whether the scenario `id` is one of the free mode, and not a lesson.
+#[must_use]
+pub fn is_free_mode(id: &str) -> bool {
+    id == STAGE || id == EMPTY
+}
 
 fn index_of(id: &str) -> Option<usize> {
     BUILT_IN.iter().position(|(known, _)| *known == id)

@@ -40,7 +40,9 @@ mod view_id;
 pub use action_answer::ANSWER_DELAY_US;
 pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use basis::{Basis, Evidence};
-pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, DEFAULT, EMPTY, STORY, question_of};
+pub use built_in::{
+    BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, DEFAULT, EMPTY, STAGE, STORY, is_free_mode, question_of,
+};
 pub use checkpoint::Checkpoint;
 pub use clip::MIN_VIEWING_US;
 pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlOutcome, ControlValue};

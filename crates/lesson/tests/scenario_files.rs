@@ -3,7 +3,7 @@
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use partitura_lesson::{
-    Answers, Ask, BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, EMPTY, STORY, Scenario, StepMetric, Text,
+    Answers, Ask, BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, STORY, Scenario, StepMetric, Text, is_free_mode,
 };
 use rayon::prelude::*;
 use std::collections::BTreeMap;
@@ -49,7 +49,7 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
     const MAX_WORDS: usize = 70;
     let words = |texts: &[Text]| -> usize { texts.iter().map(|t| t.to_string().split_whitespace().count()).sum() };
     let mut wrong = Vec::new();
-    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| !is_free_mode(id)) {
         let scenario = Scenario::built_in(id).unwrap();
         if scenario.question.is_none() || scenario.remember.len() != 3 {
             wrong.push(format!(
@@ -212,7 +212,7 @@ fn salting_continues_the_run_of_the_hot_partition() {
 #[test]
 fn every_lesson_has_three_steps_and_asks_after_the_first() {
     let mut wrong = Vec::new();
-    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| !is_free_mode(id)) {
         let steps = Scenario::built_in(id).unwrap().steps;
         if steps.len() < 3 {
             wrong.push(format!("{id}: a lesson has at least three steps, not {}", steps.len()));

@@ -306,6 +306,7 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     setup.topics[0].assignment.0 = vec![vec![1]];
     for (name, value) in [
         ("slow.records", "percent:1:100"),
+        ("failure.times", "flaky:2"),
         ("retry.poison", "off"),
         ("failure.scope", "poll"),
         ("retry.commit", "before-ack"),

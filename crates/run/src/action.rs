@@ -31,7 +31,9 @@ pub enum ActionOrigin {
     Control,
     /// The menu entry *Kill it at the worst moment*, which has several commands.
     WorstMoment,
-    /// Any other menu entry, a setting or the console. Also an action in a link that names no origin.
+    /// The same press as the action before it, which has several commands.
+    Continued,
+    /// Any other menu entry, a control of the stage, a setting or the console. Also an action in a link that names no origin.
     Menu,
 }
 
@@ -54,6 +56,7 @@ impl ActionOrigin {
             Self::Answer { step, choice } => Some(format!("step-{}-answer-{}", step + 1, choice + 1)),
             Self::Control => Some("control".to_owned()),
             Self::WorstMoment => Some("worst-moment".to_owned()),
+            Self::Continued => Some("and".to_owned()),
             Self::Menu => None,
         }
     }
@@ -61,7 +64,9 @@ impl ActionOrigin {
     /// Parses a [`Self::link_name`].
     pub(crate) fn from_link_name(name: &str) -> Result<Self, String> {
         let buttons = Preset::ALL.map(Self::Button);
-        let mut named = buttons.into_iter().chain([Self::Control, Self::WorstMoment]);
+        let mut named = buttons
+            .into_iter()
+            .chain([Self::Control, Self::WorstMoment, Self::Continued]);
         if let Some(origin) = named.find(|origin| origin.link_name().as_deref() == Some(name)) {
             return Ok(origin);
         }
@@ -90,6 +95,7 @@ mod tests {
             ActionOrigin::Answer { step: 1, choice: 0 },
             ActionOrigin::Control,
             ActionOrigin::WorstMoment,
+            ActionOrigin::Continued,
             ActionOrigin::Menu,
         ];
         for origin in Preset::ALL.map(ActionOrigin::Button).into_iter().chain(others) {

@@ -6,20 +6,22 @@ use crate::link::Link;
 use crate::playback::Playback;
 use crate::preset::{PROCESSING_MS, READY_US};
 use partitura_engine::setup::{ScopedSetting, Setting};
-use partitura_lesson::{EMPTY, Speed};
+use partitura_lesson::{EMPTY, Speed, is_free_mode};
 
-/// The link to the free mode that the start page and the menus use, without its `#`. The link sets the load, because
-/// the scenario is also the base of the console, the editor and other links, and so has no traffic itself.
-pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;processing.ms=8;room=flow";
-/// The `rate` in the link to the free mode, in records per second.
+/// The link to the free mode that the start page and the menus use, without its `#`.
+pub const FREE_MODE: &str = "v1;scenario=stage;room=flow";
+/// A link that gives the empty cluster a load. That scenario is also the base of the console, the editor and other
+/// links, and so has no traffic itself.
+pub const LOADED_CLUSTER: &str = "v1;scenario=empty-cluster;rate=20;processing.ms=8;room=flow";
+/// The `rate` in that link, in records per second.
 pub const FREE_RATE: &str = "20";
-/// The settings in the link to the free mode.
+/// The settings in that link.
 const LOAD: [(&Setting, &str); 2] = [(Setting::RATE, FREE_RATE), (Setting::PROCESSING_MS, PROCESSING_MS)];
 
 impl Link {
     /// Whether the link opens the free mode, rather than another scenario, a file or a task.
     pub fn is_free_mode(&self) -> bool {
-        self.scenario == EMPTY && self.origin.is_none()
+        is_free_mode(&self.scenario) && self.origin.is_none()
     }
 }
 
@@ -89,7 +91,7 @@ mod tests {
 
     #[test]
     fn it_plays_the_current_revision() {
-        let start = partitura_lesson::link_to_current(EMPTY);
+        let start = partitura_lesson::link_to_current(partitura_lesson::STAGE);
         assert!(
             Link::scenario_of(FREE_MODE).is_current(),
             "FREE_MODE, and its link in index.html, must begin with {start}"
@@ -115,15 +117,15 @@ mod tests {
 
     #[test]
     fn its_traffic_stays_when_all_changes_are_reset() {
-        let mut playback = open(&format!("{FREE_MODE};acks=1"), false);
+        let mut playback = open(&format!("{LOADED_CLUSTER};acks=1"), false);
         playback.execute(Intent::Forget);
-        assert_eq!(playback.run().plan(), open(FREE_MODE, false).run().plan());
+        assert_eq!(playback.run().plan(), open(LOADED_CLUSTER, false).run().plan());
     }
 
     #[test]
     fn its_own_link_is_sound_whatever_became_of_the_shown_topic() {
         let mut playback = open(
-            &format!("{FREE_MODE};more.topics=payments;@2=create-topic:orders:partitions=1"),
+            &format!("{LOADED_CLUSTER};more.topics=payments;@2=create-topic:orders:partitions=1"),
             false,
         );
         let reread = |playback: &Playback| {

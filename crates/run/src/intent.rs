@@ -3,6 +3,7 @@
 use crate::guess::GivenAnswer;
 use crate::landmark::Landmark;
 use crate::preset::Preset;
+use crate::stage::{Fix, StageChange, StageTab};
 use crate::{Plan, Side, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::Setting;
@@ -22,9 +23,10 @@ pub enum Intent {
     Restart,
     /// Sets how fast virtual time passes. The run itself does not change.
     Speed(Speed),
-    /// Opens the next step of the lesson. After the last step, it shows the summary.
+    /// Opens the next step of the lesson. After the last step, it shows the summary. On the stage, it plays to the next
+    /// milestone.
     NextStep,
-    /// Opens the step before. At the first step, it plays that clip again.
+    /// Opens the step before. At the first step, it plays that clip again. On the stage, it goes back a milestone.
     PreviousStep,
     /// Opens the lesson step with this index, or replays its clip if it is already open.
     GoToStep(usize),
@@ -60,6 +62,16 @@ pub enum Intent {
     Watch(Box<Plan>, Micros, String),
     /// Presses a button of the free mode.
     Try(Preset),
+    /// Makes the change of a control of the stage.
+    Adjust(StageChange),
+    /// Opens a tab of the stage.
+    OpenTab(StageTab),
+    /// Chooses the key that the stage's controls for one key are about, by its index among the named keys.
+    ChooseKey(usize),
+    /// Opens the table that compares the fixes for the hot key from this moment, or closes it.
+    CompareFixes(bool),
+    /// Plays a fix of that table, from its moment.
+    PlayFix(Fix),
     /// Starts a new run, twice: the same crash with `acks=1` and with `acks=all`.
     CompareAcks,
     /// Cuts a broker off from the others, and kills it a moment later. No setting changes.

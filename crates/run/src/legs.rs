@@ -21,6 +21,8 @@ const TRAVEL_SHARE: f64 = 0.88;
 /// The longest time between two legs of a record that is closed, and the least that a leg is given if it has a choice.
 const MAX_GAP_US: Micros = 10_000;
 const SHORTEST_US: Micros = 1_000;
+/// The most failed attempts in one place that a record travels for.
+const MAX_ATTEMPTS: usize = 3;
 /// The most legs that are kept.
 const KEPT: usize = 64;
 
@@ -110,6 +112,8 @@ pub(crate) struct Legs {
     found: Vec<Leg>,
     /// The legs that were under way when the future changed. Each goes on if it is found again.
     interrupted: Vec<Leg>,
+    /// Whether each attempt gets its verdict, also in place.
+    pub(crate) shows_attempts: bool,
 }
 
 impl Legs {
@@ -152,7 +156,7 @@ impl Legs {
                 }
                 Stop::Consumer => {
                     // Where no record can fail, a success is no news.
-                    let can_fail = ahead.focus().group().application.forwards_records();
+                    let can_fail = self.shows_attempts || ahead.focus().group().application.forwards_records();
                     let is_news = |milestone: &Milestone| match milestone.kind {
                         MilestoneKind::Failed => true,
                         MilestoneKind::Processed => can_fail,
@@ -186,8 +190,11 @@ impl Legs {
     /// Adds a leg, which does not begin before the record's last one has ended.
     fn add(&mut self, mut leg: Leg, now: Micros) {
         if let Some(last) = self.all.iter().rfind(|last| last.record == leg.record) {
-            // A second fetch of a record, or a second attempt at it, is not shown.
-            if last.repeats(&leg) && last.offset == leg.offset {
+            // A second fetch of a record is not shown. An attempt in place may be, until the record has failed too often.
+            let attempts = self.all.iter().filter(|earlier| earlier.repeats(&leg)).count();
+            let succeeds = leg.held.iter().any(|held| held.kind == MilestoneKind::Processed);
+            let is_new_attempt = self.shows_attempts && leg.held != last.held && (succeeds || attempts < MAX_ATTEMPTS);
+            if last.repeats(&leg) && last.offset == leg.offset && !is_new_attempt {
                 return;
             }
             if let Stop::Forwarded(from) = &mut leg.stop {

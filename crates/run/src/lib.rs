@@ -14,6 +14,7 @@
 
 mod action;
 pub mod attempt_result;
+mod busiest_key;
 pub mod chart;
 pub mod console;
 mod design;
@@ -51,6 +52,7 @@ mod scripted;
 mod side;
 mod span;
 pub mod speed;
+pub mod stage;
 pub mod symptom;
 mod topics;
 mod travel;
@@ -59,6 +61,7 @@ pub mod units;
 pub mod why;
 
 pub use action::{Action, ActionOrigin};
+pub use busiest_key::busiest_key;
 pub use plan::Plan;
 pub use record_name::RecordName;
 pub use side::{Side, Sides, TargetSides};
@@ -274,6 +277,16 @@ impl Run {
     /// Executes a command now for the shown topic or group, and adds it to the plan. On an error, nothing has changed.
     pub fn act(&mut self, command: Command) -> Result<(), String> {
         self.act_instead(command, ActionOrigin::Menu, 0)
+    }
+
+    /// Executes `commands` now, as one action. Stops at the first one that is refused.
+    fn act_together(&mut self, commands: &[Command], origin: ActionOrigin, until_us: Micros) -> Result<(), String> {
+        for (index, command) in commands.iter().enumerate() {
+            let is_continued = index > 0 && origin == ActionOrigin::Menu;
+            let origin = if is_continued { ActionOrigin::Continued } else { origin };
+            self.act_instead(command.clone(), origin, until_us)?;
+        }
+        Ok(())
     }
 
     /// Executes a command now and adds it to the plan, replacing the later actions up to `until_us`.

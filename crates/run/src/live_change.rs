@@ -3,7 +3,7 @@
 use crate::Run;
 use partitura_engine::setup::{Redeployment, Scope, Setting};
 use partitura_engine::sim::{Command, Focus};
-use partitura_lesson::EMPTY;
+use partitura_lesson::is_free_mode;
 
 partitura_format::table! {
     /// What changing a setting does to a run, with its label in the panel.
@@ -40,7 +40,7 @@ impl Run {
     /// Whether changes apply from now on wherever a running system allows it. That is so in the free mode. In a
     /// lesson, a change asks "what if?" of the same script, and so replays it.
     pub fn is_continuous(&self) -> bool {
-        self.scenario().id == EMPTY && !self.is_live()
+        is_free_mode(&self.scenario().id) && !self.is_live()
     }
 
     /// Returns what changing `setting` does to this run. A comparison asks "what if?", too.
@@ -52,6 +52,11 @@ impl Run {
             ChangeEffect::NewRun
         }
     }
+}
+
+/// Whether the running system can take another value of `setting` for the topic or group of `focus`.
+pub fn can_change(focus: Focus, setting: &Setting) -> bool {
+    ChangeEffect::of(setting, focus) != ChangeEffect::NewRun
 }
 
 /// Returns the commands that give the topic or group of `focus` these values from now on. The commands do not name that

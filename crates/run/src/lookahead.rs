@@ -28,11 +28,23 @@ pub struct Arrival {
     pub leader: BrokerId,
     /// Whether the run pauses before it gets there.
     pub is_after_pause: bool,
+    /// If an action has changed the future: the moment of that, and the thousandths of its way that the record had behind it.
+    changed: Option<(Micros, u32)>,
 }
 
 impl Arrival {
     /// The time on the screen for which the record is on its way, in milliseconds.
     pub const TRAVEL_MS: u64 = 1_200;
+
+    /// Returns the share of its way that lies behind the record at `now`, in a run that plays at `speed` times real time.
+    /// It is negative until the record has set out.
+    pub fn progress(&self, now: Micros, speed: f64) -> f64 {
+        let left_us = self.at_us.saturating_sub(now) as f64;
+        match self.changed {
+            Some((since_us, done)) => 1.0 - (1.0 - f64::from(done) / 1e3) * left_us / (self.at_us - since_us) as f64,
+            None => 1.0 - left_us / (1e3 * Self::TRAVEL_MS as f64 * speed),
+        }
+    }
 }
 
 /// How a run will go on playing.
@@ -46,6 +58,8 @@ pub(crate) struct Pace {
     pub(crate) held_partition: Option<u16>,
     /// Whether the milestones of a new salt get holds.
     pub(crate) holds_salt: bool,
+    /// Whether a record that is tried again in place travels again.
+    pub(crate) shows_attempts: bool,
 }
 
 struct Ahead {
@@ -117,11 +131,12 @@ impl Run {
         let ahead = self.lookahead.ahead.take();
         // Make a new clone if the run has overtaken the old one. Also do so after many events, because the two share
         // only the records from before the fork.
+        let mut expected = None;
         let mut ahead = match ahead {
             Some(ahead) if events < ahead.forked + EVENTS_OF_CLONE && ahead.run.now() >= now => ahead,
             _ => {
                 self.lookahead.legs.forget_future(now);
-                self.lookahead.arrivals = None;
+                expected = self.lookahead.arrivals.take();
                 Ahead {
                     run: Box::new(self.fork()),
                     forked: events,
@@ -136,12 +151,16 @@ impl Run {
         }
 
         let Lookahead { legs, arrivals, .. } = &mut self.lookahead;
+        legs.shows_attempts = pace.shows_attempts;
         let arrivals = arrivals.get_or_insert_default();
         arrivals.retain(|arrival| arrival.at_us > now);
         for event in ahead.run.world().trace().since(ahead.seen) {
             ahead.seen = event.id;
             legs.find(event, &ahead.run, now, is_followed);
             add_arrivals(arrivals, event, &ahead.run, pace.pause_us);
+        }
+        if let Some(expected) = expected {
+            carry_on(arrivals, expected, now, f64::from(pace.permille) / 1e3);
         }
         // The screen time of a leg depends on the speed, so schedule only legs that end before a change of speed or a
         // pause.
@@ -162,6 +181,27 @@ impl Run {
         self.lookahead.holds = holds;
         self.lookahead.rate = ahead.run.focus().rate();
         self.lookahead.ahead = Some(ahead);
+    }
+}
+
+/// Keeps the `arrivals` of a new future from appearing halfway. Each that should be under way at `now` takes the place of
+/// one with its key that was `expected` no later. If there is none, it sets out now, and hurries.
+fn carry_on(arrivals: &mut [Arrival], mut expected: Vec<Arrival>, now: Micros, speed: f64) {
+    expected.retain(|old| old.at_us > now && old.progress(now, speed) >= 0.0);
+    for arrival in arrivals
+        .iter_mut()
+        .filter(|new| new.at_us > now && new.progress(now, speed) >= 0.0)
+    {
+        let is_replaced = |old: &Arrival| old.key == arrival.key && old.at_us <= arrival.at_us;
+        let old = expected
+            .iter()
+            .position(is_replaced)
+            .map(|index| expected.remove(index));
+        arrival.changed = match old {
+            Some(old) if old.at_us == arrival.at_us => old.changed,
+            Some(old) => Some((now, (1e3 * old.progress(now, speed)) as u32)),
+            None => Some((now, 0)),
+        };
     }
 }
 
@@ -188,6 +228,7 @@ fn add_arrivals(arrivals: &mut Vec<Arrival>, event: &Event, run: &Run, pause_us:
             offset,
             leader: BrokerId(broker),
             is_after_pause: event.at > pause_us,
+            changed: None,
         }));
     }
 }
@@ -197,10 +238,37 @@ mod tests {
     use super::*;
     use crate::intent::Intent;
     use crate::playback::Playback;
+    use crate::stage::{KeyChange, StageChange};
     use crate::tests::open_link;
     use partitura_engine::base::SECOND;
     use partitura_engine::log::LogEntry;
     use partitura_lesson::Speed;
+
+    #[test]
+    fn after_a_change_of_the_rate_the_added_records_set_out_at_once_and_none_appears_halfway() {
+        let mut playback = Playback::at(open_link("stage"), None, Some(5 * SECOND)).without_scouts();
+        playback.enter_stage();
+        playback.execute(Intent::Speed(Speed::Permille(1_000)));
+        playback.execute(Intent::TogglePlay);
+        let under_way = |playback: &Playback| {
+            let all = playback.run().arrivals().unwrap().iter();
+            let shares = all.map(|arrival| arrival.progress(playback.run().now(), 1.0));
+            Vec::from_iter(shares.filter(|share| *share >= 0.0))
+        };
+        for wall_us in (0..SECOND).step_by(20_000) {
+            playback.frame(wall_us, || true);
+        }
+        let before = under_way(&playback);
+
+        playback.execute(Intent::Adjust(StageChange::Key(0, KeyChange::Rate(40))));
+        playback.frame(SECOND - 19_900, || true);
+        let after = under_way(&playback);
+        assert!(after.len() > before.len() + 20, "{after:?}");
+        for share in after {
+            let is_carried_on = before.iter().any(|old| (old - share).abs() < 0.03);
+            assert!(share < 0.03 || is_carried_on, "{share} is not among {before:?}");
+        }
+    }
 
     #[test]
     fn each_arrival_comes_true_and_the_run_stays_the_same() {

@@ -140,7 +140,7 @@ impl Outlook {
 mod tests {
     use super::*;
     use crate::Plan;
-    use crate::free_mode::FREE_MODE;
+    use crate::free_mode::LOADED_CLUSTER;
     use crate::link::Link;
     use partitura_engine::setup::parse_action;
     use partitura_lesson::Scenario;
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn new_partitions_are_used_after_the_next_refresh_of_the_metadata() {
-        let link = Link::parse(FREE_MODE).0;
+        let link = Link::parse(LOADED_CLUSTER).0;
         let mut run = Run::open(link.plan(link.lesson())).unwrap();
         run.advance_to(10_000_000, || true);
         let command = Command::AddPartitions(4);

@@ -1,6 +1,7 @@
 //! The buttons of the free mode. Each is a few actions on the running system, so they add up, and a link can hold them.
 
-use crate::live_change::live_commands;
+use crate::busiest_key::busiest_key;
+use crate::stage::{RecordKind, StageTab, commands_for, send};
 use crate::{Action, ActionOrigin, Plan, Run};
 use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
@@ -9,7 +10,6 @@ use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::wire::PartitionState;
-use partitura_lesson::ViewId;
 
 /// The time by which the brokers have started, the topic exists, and the group has assigned its partitions.
 pub(crate) const READY_US: Micros = 4_000_000;
@@ -30,8 +30,6 @@ const RETRY_TOPICS: [(&Setting, &str); 3] = [
     (Setting::RETRY_DELAYS_MS, "1000,2000"),
     (Setting::DEAD_LETTERS, "on"),
 ];
-/// A key outside the hot partition, so that the poison pill does not wait behind the backlog.
-const POISON_KEY: &str = "pill";
 
 partitura_format::table! {
     /// A button of the free mode, with its name in a link and its label. They are in the order of their number keys.
@@ -55,17 +53,6 @@ partitura_format::table! {
         /// The dead letters go back to their topic.
         Redrive = ("redrive", "Redrive"),
     }
-}
-
-/// What a [`Preset`] causes or cures.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Trouble {
-    /// The load on the partitions and their consumers.
-    Load,
-    /// The crash and the return of a broker.
-    Failover,
-    /// A record that fails.
-    Retries,
 }
 
 /// What a preset does at one moment of a run.
@@ -92,13 +79,24 @@ impl Preset {
         self as usize + 1
     }
 
-    /// What the preset causes or cures.
-    pub fn trouble(self) -> Trouble {
+    /// The tab of the stage that shows the preset's effect.
+    pub fn tab(self) -> StageTab {
         match self {
-            Self::HotKey | Self::AddConsumer | Self::Salt => Trouble::Load,
-            Self::CrashLeader | Self::RestartBroker => Trouble::Failover,
-            Self::PoisonPill | Self::RetryTopics | Self::FixBug | Self::Redrive => Trouble::Retries,
+            Self::HotKey | Self::AddConsumer | Self::Salt => StageTab::Keys,
+            Self::CrashLeader | Self::RestartBroker => StageTab::Failover,
+            Self::PoisonPill | Self::RetryTopics | Self::FixBug | Self::Redrive => StageTab::Retries,
         }
+    }
+
+    /// Returns the preset that a newcomer on `tab` should try next: the remedy for a trouble, or else a trouble.
+    pub fn suggested(run: &Run, tab: StageTab) -> Option<Self> {
+        let in_order: &[Self] = match tab {
+            StageTab::Keys if run.focus().key_rule().spreads() => &[Self::Salt, Self::CrashLeader],
+            StageTab::Keys => &[Self::Salt, Self::HotKey],
+            StageTab::Failover => &[Self::RestartBroker, Self::CrashLeader],
+            StageTab::Retries => &[Self::RetryTopics, Self::FixBug, Self::Redrive, Self::PoisonPill],
+        };
+        in_order.iter().copied().find(|preset| preset.is_offered(run))
     }
 
     /// Whether the preset cures a trouble, and so is offered only after that.
@@ -107,14 +105,6 @@ impl Preset {
             self,
             Self::HotKey | Self::AddConsumer | Self::CrashLeader | Self::PoisonPill
         )
-    }
-
-    /// The view that shows the preset's effect.
-    pub fn view(self) -> ViewId {
-        match self.trouble() {
-            Trouble::Failover => ViewId::Brokers,
-            Trouble::Load | Trouble::Retries => ViewId::Flow,
-        }
     }
 
     /// The button's label in `run`.
@@ -136,8 +126,10 @@ impl Preset {
     /// Whether the run is in the state that the button is for.
     fn is_due(self, run: &Run) -> bool {
         let focus = run.focus();
-        let is_hot =
-            matches!(focus.distribution(), KeyDistribution::Hot { .. }) && *focus.key_rule() == KeyRule::Subject;
+        let is_plain = |key| *focus.key_rule().of_subject(focus.dictionary().key_text(key)) == KeyRule::Subject;
+        let is_skewed = |percent| percent > 50 || matches!(focus.distribution(), KeyDistribution::Hot { .. });
+        let is_hot = busiest_key(focus)
+            .is_some_and(|(key, percent)| is_skewed(percent) && is_plain(key) && focus.keys().len() > 1);
         let has_producers = focus.topic().producers > 0;
         // The bug is that the consumers fail on some records, the poison pills.
         let has_bug = || run.value(Setting::POISON) != "none";
@@ -167,7 +159,10 @@ impl Preset {
             Self::CrashLeader => crash_leader(run.focus()),
             Self::RestartBroker => Ok(restart_brokers(run.focus())),
             Self::AddConsumer => Ok(add_consumer(run)),
-            Self::PoisonPill => send_poison_pill(),
+            Self::PoisonPill => Ok(PresetActions {
+                commands: send(run, RecordKind::PoisonPill)?,
+                notice: "This record always fails.".to_owned(),
+            }),
             Self::RetryTopics => Ok(PresetActions {
                 commands: changes(run, &RETRY_TOPICS)?,
                 notice: "The consumers restart with two retry topics and a DLQ.".to_owned(),
@@ -206,7 +201,7 @@ fn make_hot(run: &Run) -> Result<PresetActions, String> {
     }
 
     let mut notice = format!("{rate} records arrive each second, and 80 % have the key {key}.");
-    if run.value(Setting::KEY).starts_with("salt") {
+    if run.focus().key_rule().has_salt() {
         notice += " The salt is gone.";
     }
     // A consumer that takes almost no time would never fall behind.
@@ -218,7 +213,8 @@ fn make_hot(run: &Run) -> Result<PresetActions, String> {
 }
 
 fn salt(run: &Run) -> Result<PresetActions, String> {
-    let key = first_key(run)?;
+    let (key, _) = busiest_key(run.focus()).ok_or("This topic has no keys.")?;
+    let key = run.world().dictionary().key_text(key);
     let commands = changes(run, &[(Setting::KEY, &format!("salt:6:{key}"))])?;
     if commands.is_empty() {
         return Err(format!("The key {key} is already salted."));
@@ -276,23 +272,9 @@ fn add_consumer(run: &Run) -> PresetActions {
     }
 }
 
-fn send_poison_pill() -> Result<PresetActions, String> {
-    let send = Command::Send {
-        key: Some(POISON_KEY.to_owned()),
-        value: "poison pill".to_owned(),
-        partition: None,
-    };
-    Ok(PresetActions {
-        commands: vec![send, Setting::POISON.command(&format!("key:{POISON_KEY}"))?],
-        notice: "This record always fails.".to_owned(),
-    })
-}
-
 /// Returns the commands for those `values` that the run does not have yet.
 fn changes(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Vec<Command>, String> {
-    let mut new = values.to_vec();
-    new.retain(|(setting, value)| setting.canonical(value) != Ok(run.value(setting)));
-    live_commands(run.focus(), &new)?.ok_or_else(|| "These consumers cannot be redeployed.".to_owned())
+    commands_for(run, values)?.ok_or_else(|| "These consumers cannot be redeployed.".to_owned())
 }
 
 /// Returns the key that gets the most records if the load is skewed, or a sentence that says that there is none.

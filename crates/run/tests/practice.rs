@@ -5,7 +5,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::{Metric, MetricScope};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{InterviewQuestion, Level, ProofCheckpoint, QuestionBank, QuestionSubject};
-use partitura_lesson::{BUILT_IN, EMPTY};
+use partitura_lesson::{BUILT_IN, is_free_mode};
 use partitura_run::Run;
 use partitura_run::link::Link;
 use std::collections::BTreeSet;
@@ -109,7 +109,7 @@ fn a_run_that_does_not_show_the_answer_is_found() {
 fn the_questions_cover_every_lesson_and_every_level() {
     let bank = bank();
     assert!(bank.questions().count() >= 80);
-    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| !is_free_mode(id)) {
         let is_asked = bank.questions().any(|one| Link::scenario_of(&one.link).id() == *id);
         assert!(is_asked, "no question leads to {id}");
     }

@@ -27,6 +27,7 @@ pub mod real_clients;
 mod sessions;
 pub mod shown;
 pub mod slides;
+pub mod stage;
 pub mod status_line;
 pub mod style;
 pub mod symptom_marks;

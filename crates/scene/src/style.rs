@@ -6,6 +6,7 @@ use partitura_lesson::{Pointer, Step};
 use partitura_run::forecast::ClipLoad;
 use partitura_run::playback::Playback;
 use partitura_run::projections::traffic::NamedRecord;
+use partitura_run::stage::StageTab;
 
 /// How a run is drawn at one moment: the size of the text, the details, the highlights, and what must stay hidden.
 #[derive(Clone, Copy)]
@@ -24,6 +25,10 @@ pub struct Style<'a> {
     pub(crate) highlights: &'a [Pointer],
     /// The virtual time at which the clip starts. `None` if the run plays freely.
     pub(crate) clip_start_us: Option<Micros>,
+    /// The open tab, if the picture is that of the stage.
+    pub(crate) stage_tab: Option<StageTab>,
+    /// The index of the key that is chosen on the stage, among the named ones.
+    pub(crate) stage_key: usize,
     /// The partition that gets a row in any case.
     pub(crate) pinned_partition: Option<u16>,
     /// The virtual time at which the reader last used the step's control.
@@ -69,6 +74,8 @@ impl<'a> Style<'a> {
             step: playback.step(),
             highlights: clip.map_or(&[], |step| &step.highlight),
             clip_start_us: clip.map(|step| step.at_us),
+            stage_tab: is_stage.then(|| playback.stage_tab()),
+            stage_key: playback.stage_key(),
             // The stage's crash action hits the leader of the first partition, so that one must stay in the picture.
             pinned_partition: is_stage.then_some(0),
             control_used_us: playback.control_use().map(|used| used.at_us),

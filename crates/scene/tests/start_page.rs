@@ -2,7 +2,7 @@
 //! scenarios. `UPDATE=1` rewrites it.
 
 use partitura_draw::{escaped, svg_elements};
-use partitura_lesson::{BEFORE_AN_INTERVIEW, EMPTY, ListedLesson, MovedLesson, SUBJECTS, Scenario, ViewId};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, STAGE, SUBJECTS, Scenario, ViewId};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
 use partitura_run::preset::Preset;
@@ -73,7 +73,7 @@ fn path() -> String {
 
 /// The picture of `src/start/live.rs` at one moment.
 fn live() -> String {
-    let mut playback = live::playback(Scenario::built_in(EMPTY).unwrap(), true).unwrap();
+    let mut playback = live::playback(Scenario::built_in(STAGE).unwrap(), true).unwrap();
     playback.frame(0, || true);
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
     let request = DrawingRequest {
@@ -99,7 +99,7 @@ fn live() -> String {
     let (width, height) = drawing.size;
     let tone = caption.tone.name();
     let text = escaped(&caption.text);
-    let about = "The records of six keys go to three partitions. Each partition has its own consumer.";
+    let about = "The records of four keys go to three partitions. Each partition has its own consumer.";
     // Until the app is there, the buttons lead to the lesson.
     let lesson = live::LESSON;
     let [hot, salt] = live::BUTTONS.map(Preset::name);

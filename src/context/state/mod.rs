@@ -11,12 +11,13 @@ use super::layout::{PageLayout, Pane, PanelTab};
 use super::proof::ProofState;
 use crate::browser::prefers_reduced_motion;
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{EMPTY, ViewId};
+use partitura_lesson::{ViewId, is_free_mode};
 use partitura_run::guess::GivenAnswer;
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkedPage, Origin, Task};
 use partitura_run::playback::{IntentOutcome, Mode, Playback};
+use partitura_run::stage::StageLink;
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
 use std::rc::Rc;
@@ -61,6 +62,7 @@ impl PageState {
         // themselves.
         let owes_result = self.playback.awaits_result() && !self.layout.is_presenting;
         let intent = match intent {
+            Intent::NextStep if self.playback.mode().is_stage() => Intent::NextStep,
             Intent::NextStep if self.playback.awaited_button().is_some() => Intent::PlayClip,
             Intent::NextStep if owes_result && !self.playback.has_left_lesson() => Intent::FinishClip,
             Intent::NextStep if self.playback.owes_attempt() => Intent::Answer(GivenAnswer::Pass),
@@ -72,7 +74,7 @@ impl PageState {
         self.is_dragged = matches!(
             intent,
             Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack | Intent::StepEvent
-        );
+        ) || matches!(&intent, Intent::Adjust(change) if change.is_of_slider());
         self.counts.intents += 1;
 
         // Classify the intent and note the current state, because `execute` consumes the one and changes the other.
@@ -137,9 +139,9 @@ impl PageState {
             self.follow_step();
             self.follow_to_view();
         }
-        // On the stage, open the view that shows the last action.
+        // On the stage, open the view of its tab.
         if self.playback.stage_view() != stage_view_before {
-            self.follow_last_action();
+            self.follow_tab();
         }
     }
 
@@ -225,8 +227,8 @@ impl PageState {
 
     /// Whether the run is the free-mode sandbox, and not a file, a task or a draft.
     pub fn is_free_mode(&self) -> bool {
-        let is_empty_cluster = self.playback.run().scenario().id == EMPTY && self.origin.is_none();
-        is_empty_cluster && matches!(self.playback.mode(), Mode::Stage | Mode::Workbench)
+        let is_free = is_free_mode(&self.playback.run().scenario().id) && self.origin.is_none();
+        is_free && matches!(self.playback.mode(), Mode::Stage | Mode::Workbench)
     }
 
     /// Returns the run at the current moment, for sharing or editing.
@@ -258,6 +260,10 @@ impl PageState {
             },
             encoding,
             path: layout.path,
+            stage: Some(StageLink {
+                is_presented: layout.is_presenting && !layout.is_embedded,
+                ..StageLink::default()
+            }),
             ..LinkedPage::default()
         }
     }

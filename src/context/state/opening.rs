@@ -163,6 +163,7 @@ impl PageState {
         self.counts.intents += 1;
         // Clear the selections that refer to the old run's partitions and keys.
         self.reset_for_new_focus();
+        self.layout.key = None;
         self.layout.menu = None;
         self.layout.side = Side::default();
         self.layout.pane = Pane::default();
@@ -192,7 +193,11 @@ impl PageState {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),
         };
-        let default_view = if self.is_challenge() { ViewId::System } else { led_view };
+        let default_view = match link_state.stage {
+            _ if self.is_challenge() => ViewId::System,
+            Some(stage) => stage.tab.view(),
+            None => led_view,
+        };
         let view = link_state.view_id.unwrap_or(default_view);
 
         let layout = &mut self.layout;
@@ -207,7 +212,7 @@ impl PageState {
         // Choose between the lesson, the workbench with all tools, and the plain stage. The ready-made class also turns
         // presentation mode on.
         self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
-        self.choose_stage();
+        self.choose_stage(link_state.stage);
         self.follow_class();
     }
 

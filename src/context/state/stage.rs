@@ -1,9 +1,11 @@
-//! The stage and the workbench. The stage has the picture, a headline and a few actions. The workbench adds the views,
+//! The stage and the workbench. The stage has the picture with its controls, and a headline. The workbench adds the views,
 //! the settings and the timeline.
 
 use super::PageState;
 use crate::store;
+use partitura_lesson::is_free_mode;
 use partitura_run::playback::Mode;
+use partitura_run::stage::StageLink;
 use partitura_store::Preferences;
 
 impl PageState {
@@ -19,7 +21,14 @@ impl PageState {
 
     /// Whether the page has the buttons that cause and cure troubles.
     pub fn has_presets(&self) -> bool {
-        !self.layout.is_at_start && (self.is_free_mode() || self.playback.mode().is_stage())
+        let is_file = self.origin.as_ref().is_some_and(|origin| origin.file.is_some());
+        let fits_run = match self.playback.mode() {
+            Mode::Stage => true,
+            // A task that was set in the free mode has them, too.
+            Mode::Workbench => is_free_mode(&self.playback.run().scenario().id) && !is_file,
+            Mode::Lesson | Mode::Editor(_) | Mode::Live(_) => false,
+        };
+        fits_run && !self.layout.is_at_start
     }
 
     /// Leaves the lesson for the stage, or for the workbench if the user has chosen that.
@@ -27,9 +36,13 @@ impl PageState {
         self.set_stage(!store::read::<Preferences>().has_workbench);
     }
 
-    /// Opens a link to the free mode on the stage, unless it names a view that the stage would not show.
-    pub(super) fn choose_stage(&mut self) {
-        if self.is_free_mode() && self.layout.view == self.playback.stage_view() {
+    /// Opens the stage if the link describes it. Any other link to the free mode opens there, too, unless it names a view
+    /// that the stage would not show.
+    pub(super) fn choose_stage(&mut self, link: Option<StageLink>) {
+        if let Some(link) = link.filter(|_| self.has_stage()) {
+            self.playback.open_stage(link);
+            self.layout.is_presenting |= link.is_presented;
+        } else if self.is_free_mode() && self.layout.view == self.playback.stage_view() {
             self.set_stage(!store::read::<Preferences>().has_workbench);
         }
     }
@@ -53,11 +66,11 @@ impl PageState {
         } else {
             self.playback.enter_workbench();
         }
-        self.follow_last_action();
+        self.follow_tab();
     }
 
-    /// Opens the view that shows the last action, if the run is on the stage.
-    pub(super) fn follow_last_action(&mut self) {
+    /// Opens the view of the open tab, if the run is on the stage.
+    pub(super) fn follow_tab(&mut self) {
         if self.playback.mode().is_stage() {
             self.layout.view = self.playback.stage_view();
         }

@@ -8,6 +8,9 @@ use crate::panel::events::show_causes_by_id;
 use partitura_board::PartId;
 use partitura_draw::Rect;
 use partitura_keys::KeyEncoding;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::stage::KeyLoad;
 use partitura_run::{RecordName, Side};
 use partitura_scene::lesson::tap;
 use partitura_scene::target::Target;
@@ -53,6 +56,13 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
         return context.execute(intent);
     }
 
+    // On the stage, a key is chosen for the controls below the picture.
+    if let Some(Target::Key(key)) = click.target
+        && let Some(index) = named_index(&context.read().playback, palette.text(key))
+    {
+        return context.execute(Intent::ChooseKey(index));
+    }
+
     let is_presenting = context.read().layout.is_presenting;
     let menu = |target| context.change(|page| page.layout.menu = Some((MenuKind::Thing(target), at)));
     match (click.target, click.leads) {
@@ -79,6 +89,12 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
         (Some(target), _) => menu(target),
         (None, _) => {}
     }
+}
+
+/// Returns the index of `key` among the named keys of the stage; `None` in any other mode.
+fn named_index(playback: &Playback, key: &str) -> Option<usize> {
+    let load = KeyLoad::new(playback.run().focus()).filter(|_| playback.mode().is_stage())?;
+    load.named.iter().position(|named| named.name == key)
 }
 
 /// Handles a click on a record. Shows the content of a record from a real client, and starts or stops following any

@@ -8,6 +8,7 @@ use crate::board::{self, BoardMarks};
 use crate::browser::{now_ms, prefers_reduced_motion, wake_frames};
 use crate::components::printing::Printing;
 use crate::context::{Pace, use_run, use_unless_seeking};
+use crate::stage::SlotControls;
 use crate::views::mark_area::mark_areas;
 use partitura_draw::svg_elements;
 use partitura_lesson::ViewId;
@@ -116,6 +117,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
                         summary={summary_id}
                     />
                 }
+                if !drawing.slots.is_empty() && !page.layout.is_embedded { <SlotControls slots={drawing.slots.clone()} /> }
                 { mark_areas(&shown.pointed.needed_bounds(&drawing.targets)) }
                 if board::is_open(&page) { <BoardMarks part_bounds={drawing.board_bounds.clone()} /> }
             </div>

@@ -84,10 +84,10 @@ impl Reordered {
     pub(super) fn across_keys(group: Focus) -> Option<Self> {
         let records = group.reads().late_across_keys;
         let mut causes = Vec::new();
-        if key_rules(group).any(|rule| matches!(rule, KeyRule::Salt { .. } | KeyRule::TimeSalt { .. })) {
+        if key_rules(group).any(KeyRule::has_salt) {
             causes.push("a salted key");
         }
-        if key_rules(group).any(|rule| matches!(rule, KeyRule::Compound { .. })) {
+        if key_rules(group).any(KeyRule::has_compound_key) {
             causes.push(COMPOUND_KEY);
         }
         let cause = causes.join(" or ");

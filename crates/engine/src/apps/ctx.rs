@@ -23,7 +23,9 @@ impl<'a, 'w> AppCtx<'a, 'w> {
     pub(crate) fn attempt(&mut self, record: &Record, first_at: (PartitionId, Offset)) -> AttemptOutcome {
         let subject = self.dictionary().original(record.subject);
         let record = &Record { subject, ..*record };
-        self.downstream.attempt(record, first_at, self.node.random)
+        let value = record.value.map(|value| self.dictionary().value_text(value));
+        let failures = value.map_or(0, |value| self.downstream.failures_of(value));
+        self.downstream.attempt(record, first_at, failures, self.node.random)
     }
 }
 

@@ -22,6 +22,7 @@ impl CommandFact {
                 | Self::SinkLock(1..)
                 | Self::SinkDelay(1..)
                 | Self::FailurePercent(1..)
+                | Self::FailureTimes(1..)
         )
     }
 

@@ -323,6 +323,11 @@ pub enum KeyFact {
         /// The length of a bucket, in milliseconds.
         bucket_ms: u32,
     },
+    /// Some subjects have a rule of their own.
+    PerSubject {
+        /// Number of those subjects.
+        subjects: u32,
+    },
 }
 
 impl FromCommandField<KeyRule> for KeyFact {
@@ -336,6 +341,9 @@ impl FromCommandField<KeyRule> for KeyFact {
             },
             KeyRule::TimeSalt { bucket_ms } => KeyFact::TimeSalt { bucket_ms: *bucket_ms },
             KeyRule::Compound { count, .. } => KeyFact::Compound { count: *count },
+            KeyRule::PerSubject(rules) => KeyFact::PerSubject {
+                subjects: FromCommandField::kept(rules),
+            },
         }
     }
 }

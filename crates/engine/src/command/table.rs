@@ -4,7 +4,7 @@ use super::{
     ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, FromCommandField, KeyFact, LeaderFault, Limit,
     ProcessFault, RackFault, Region, Resource,
 };
-use crate::apps::application::{CallName, MigrationStep, Poison};
+use crate::apps::application::{CallName, FailingValue, MigrationStep, Poison};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
 use crate::base::{
     BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, RestartOrder, Scope, ServiceWrites,
@@ -226,7 +226,11 @@ commands! {
         | (KeyFact::Compound { count }) [count]
             trace "records have their subject and one of {count} second parts as key"
             page "set the key to the subject and one of {count} second parts"
-            mark "compound keys";
+            mark "compound keys"
+        | (KeyFact::PerSubject { subjects }) [subjects]
+            trace "a key rule of their own for {subjects} subjects"
+            page "gave {subjects} key{s} a salt or a second part"
+            mark "rules for keys";
 
     /// Sets the application's send rate limits for these subjects. All other subjects are unlimited.
     16 SendLimits(limits: Vec<SendLimit> => u32) for Topic
@@ -236,7 +240,7 @@ commands! {
             mark "no send limit"
         | (subjects) [subjects]
             trace "limits of the source for {subjects} subjects"
-            page "limited the send rate of {subjects} subjects"
+            page "limited the send rate of {subjects} subject{s}"
             mark "send limit";
 
     /// Sends one record from the producer that is responsible for the key. Without a partition, the partitioner chooses
@@ -814,6 +818,13 @@ commands! {
             trace "{percent} of 100 attempts fail"
             page "made {percent} of 100 attempts fail"
             mark "{percent} % of attempts fail";
+
+    /// Sets the values whose records fail a number of times before they succeed.
+    111 FailureTimes(rules: Vec<FailingValue> => u32) for Group
+        | (rules) [rules]
+            trace "records with one of {rules} values fail at first"
+            page "made the records with {rules} value{s} fail at first"
+            mark "records fail at first";
 
     /// Takes down the downstream service that the consumers' applications call, or brings it back.
     20 Downstream { down: bool } for Group

@@ -3,7 +3,9 @@
 
 use super::draw::StormRng;
 use super::target::StormTarget;
-use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonTarget, RetryDelays};
+use partitura_engine::apps::application::{
+    CommitStrategy, FailingValue, FailurePolicy, Poison, PoisonTarget, RetryDelays,
+};
 use partitura_engine::base::{GroupIndex, Micros, NodeId, Offset, ServerAssignor};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::command::ProcessFault;
@@ -188,6 +190,17 @@ impl Applications {
         if at.is_multiple_of(5) {
             faults.push((at, Command::SinkDelay(1_000 + at % 100_000)));
         }
+        // One in seven also gets a record that fails up to four times.
+        if at.is_multiple_of(7) {
+            let value = "flaky".to_owned();
+            let rule = FailingValue {
+                value: value.clone(),
+                times: 1 + (at % 4) as u32,
+            };
+            let (key, partition) = (Some("key-1".to_owned()), None);
+            faults.push((at, Command::FailureTimes(vec![rule])));
+            faults.push((at, Command::Send { key, value, partition }));
+        }
     }
 
     /// Draws the rules that make records fail: those of one key, and sometimes the one at an offset.
@@ -298,6 +311,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
             Command::SinkLock(1..) => Command::SinkLock(0),
             Command::SinkDelay(1..) => Command::SinkDelay(0),
             Command::FailurePercent(1..) => Command::FailurePercent(0),
+            Command::FailureTimes(rules) if !rules.is_empty() => Command::FailureTimes(Vec::new()),
             Command::Poison(rules) if !rules.is_empty() => {
                 may_end_consumers |= rules.iter().any(|rule| rule.crash);
                 Command::Poison(Vec::new())

@@ -130,10 +130,23 @@ impl Keys {
                 shards: draw.between(2, 8) as u32,
                 only: Vec::new(),
             },
-            4 => KeyRule::Salt {
-                shards: draw.between(2, 8) as u32,
-                only: vec!["key-1".to_owned()],
-            },
+            4 => {
+                let shards = draw.between(2, 8) as u32;
+                let salt = |only| KeyRule::Salt { shards, only };
+                // The random `shards` serves as a draw: an odd number also gives a second key a compound key.
+                if shards.is_multiple_of(2) {
+                    return salt(vec!["key-1".to_owned()]);
+                }
+                let compound = KeyRule::Compound {
+                    part: "region".to_owned(),
+                    count: 3,
+                    distribution: KeyDistribution::Uniform,
+                };
+                KeyRule::PerSubject(vec![
+                    ("key-1".to_owned(), salt(Vec::new())),
+                    ("key-2".to_owned(), compound),
+                ])
+            }
             _ => KeyRule::Compound {
                 part: "region".to_owned(),
                 count: draw.between(2, 6) as u32,

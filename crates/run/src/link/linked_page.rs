@@ -2,6 +2,7 @@
 
 use super::Origin;
 use crate::RecordName;
+use crate::stage::StageLink;
 use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
@@ -25,6 +26,8 @@ pub struct LinkedPage {
     pub is_moment: bool,
     /// Whether the link names the summary of a lesson.
     pub is_summary: bool,
+    /// The state of the stage, if the link opens that.
+    pub stage: Option<StageLink>,
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
 }

@@ -23,6 +23,7 @@ pub use upgrade::MovedLink;
 pub use versus::Versus;
 pub use write::action as write_action;
 
+use crate::stage::StageLink;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
@@ -72,6 +73,8 @@ pub struct Link {
     pub view_as: KeyEncoding,
     /// The page that the user came from, and that the run links back to.
     pub path: Option<PathId>,
+    /// The state of the stage, if the link opens that.
+    pub stage: Option<StageLink>,
 }
 
 impl Link {
@@ -101,6 +104,7 @@ impl Link {
             record: None,
             view_as: KeyEncoding::Text,
             path: None,
+            stage: None,
         }
     }
 
@@ -138,7 +142,7 @@ impl Link {
         let is_own = (self.origin.as_ref()).is_some_and(|origin| origin.file.is_some() || origin.is_changed());
         let is_moment = self.at_us.is_some() && self.step.is_none();
         let names_only_view = self.view_id.is_some() && self.view_key.is_empty();
-        let is_in_workbench = is_moment || self.versus.is_some() || names_only_view;
+        let is_in_workbench = is_moment || self.versus.is_some() || self.stage.is_some() || names_only_view;
         let is_current = Revision::find(&self.scenario, self.revision).is_some_and(Revision::is_current);
         is_current && !is_own && !is_in_workbench && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
     }

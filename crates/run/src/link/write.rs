@@ -57,6 +57,15 @@ pub(super) fn parts(link: &Link) -> String {
         let value = used.value.map(|index| format!(",{}", index + 1)).unwrap_or_default();
         let _ = write!(text, ";control={}{value}", seconds(used.at_us));
     }
+    if let Some(stage) = link.stage {
+        let _ = write!(text, ";tab={}", stage.tab.id());
+        if let Some(at_us) = stage.fixes_us {
+            let _ = write!(text, ";fixes={}", seconds(at_us));
+        }
+        if stage.is_presented {
+            text.push_str(";present=on");
+        }
+    }
     if let Some(view_id) = link.view_id {
         // In a link, a view is called a room.
         let _ = write!(text, ";room={}", view_id.name());

@@ -14,12 +14,7 @@ impl Playback {
         // A new action replaces the later actions that the user has already seen play. Unseen ones, as from a link,
         // stay.
         let seen_us = self.furthest();
-        let act = |run: &mut Run| {
-            for command in commands {
-                run.act_instead(command.clone(), origin, seen_us)?;
-            }
-            Ok(RunChange::Live)
-        };
+        let act = |run: &mut Run| run.act_together(commands, origin, seen_us).map(|()| RunChange::Live);
         // A command never restarts the run, so no message about a restart is needed.
         let outcome = self.change(TargetSides::Both, act, "");
         if let (IntentOutcome::Done | IntentOutcome::Said(_), Some(last)) = (&outcome, commands.last()) {

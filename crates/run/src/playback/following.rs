@@ -3,6 +3,7 @@
 use super::Playback;
 use crate::legs::{Leg, Stop};
 use crate::lookahead::Pace;
+use crate::stage::StageTab;
 use crate::{RecordName, Run};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Detail, PartitionRef, Speed, Target, ViewId};
@@ -75,7 +76,9 @@ impl Playback {
     pub(super) fn renew_holds(&mut self) {
         let salt = self.run().projections().milestones.of_salt().first();
         let is_salting = self.is_playing() && salt.is_some_and(|salt| salt.at_us == self.now());
-        if self.seek.is_none() && (is_salting || self.run().hold().is_some()) {
+        // A step, or a link, can lead straight into a hold.
+        let is_stopped_stage = self.mode.is_stage() && !self.is_playing();
+        if self.seek.is_none() && (is_salting || self.run().hold().is_some() || is_stopped_stage) {
             self.play_ahead(&mut || true);
         }
     }
@@ -94,13 +97,16 @@ impl Playback {
         let pace = Pace {
             permille,
             steady_until_us: changes.into_iter().flatten().min().unwrap_or(Micros::MAX),
-            pause_us: self.pause_at.unwrap_or(Micros::MAX),
+            // The stage stops in the middle of things, unlike a clip.
+            pause_us: self.pause_at.filter(|_| !self.mode.is_stage()).unwrap_or(Micros::MAX),
+            shows_attempts: self.mode.is_stage() && self.stage_tab() == StageTab::Retries,
             held_partition: self.held_partition(),
             // A reader who drags a slider wants to see its result.
             holds_salt: shows_hash && self.control_use().is_none(),
         };
 
         let highlighted = self.highlighted_records();
+        let is_stage = self.mode.is_stage();
         let is_followed = |run: &Run, leg: &Leg| {
             let (subject, sequence) = leg.record;
             let name = run.world().dictionary().key_text(subject);
@@ -113,7 +119,9 @@ impl Playback {
                     is_highlighted || (highlighted.is_empty() && leg.text.is_some())
                 }
                 (_, Stop::Hash) => shows_hash,
-                (Some(ViewId::Brokers), Stop::Log(_) | Stop::Replica(_)) => is_highlighted,
+                (Some(ViewId::Brokers), Stop::Log(_) | Stop::Replica(_)) => {
+                    is_highlighted || (is_stage && leg.text.is_some() && leg.partition.index == 0)
+                }
                 _ => false,
             }
         };

@@ -33,6 +33,7 @@ use crate::intent::Intent;
 use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
+use crate::stage::StageLink;
 use crate::{ActionOrigin, Run, Sides, TargetSides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
@@ -57,6 +58,7 @@ pub struct Playback {
     counted: Option<u64>,
     guesses: Vec<Guess>,
     control: control::ControlState,
+    stage: stage::StageState,
     /// Whether the lesson's summary is shown, after its last step.
     is_at_summary: bool,
     /// The skipped wait that is currently announced, as in `8 seconds later`.
@@ -119,14 +121,17 @@ impl LinkedPage {
     pub fn link(&self, playback: &Playback) -> Link {
         // The step's own view is omitted, so that the link is still right if someone removes the step from it.
         let needs_name = |view_id: &ViewId| *view_id != playback.step_view() || !self.key.is_empty();
+        let link = playback.link();
+        let is_presented = self.stage.is_some_and(|stage| stage.is_presented);
         Link {
+            stage: link.stage.map(|stage| StageLink { is_presented, ..stage }),
             origin: self.origin.clone(),
             view_id: self.view_id.filter(needs_name),
             view_key: self.key.clone(),
             record: self.record.clone(),
             view_as: self.encoding,
             path: self.path,
-            ..playback.link()
+            ..link
         }
     }
 }
@@ -169,6 +174,7 @@ impl Playback {
             counted: None,
             guesses: Vec::new(),
             control: control::ControlState::default(),
+            stage: stage::StageState::default(),
             is_at_summary: false,
             later: None,
             waits: Vec::new(),
@@ -379,6 +385,8 @@ impl Playback {
                 self.go_to(0, self.is_playing());
             }
             Intent::Speed(speed) => self.player.set_speed(speed),
+            Intent::NextStep if self.mode.is_stage() => return self.next_milestone(),
+            Intent::PreviousStep if self.mode.is_stage() => return self.previous_milestone(),
             Intent::NextStep | Intent::PreviousStep | Intent::GoToStep(_) if self.has_left_lesson() => {
                 return IntentOutcome::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
             }
@@ -407,6 +415,15 @@ impl Playback {
             Intent::Edit(plan, what) => return self.edit(*plan, &what),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::Try(preset) => return self.try_out(preset),
+            Intent::Adjust(change) => return self.adjust(&change),
+            Intent::OpenTab(tab) => {
+                self.stage.tab = Some(tab);
+                self.pause_at = None;
+                self.reset_lookahead();
+            }
+            Intent::ChooseKey(index) => self.stage.key = index,
+            Intent::CompareFixes(is_open) => self.stage.fixes_us = is_open.then(|| self.moment()),
+            Intent::PlayFix(fix) => return self.play_fix(fix),
             Intent::CompareAcks => return self.compare_acks().unwrap_or_else(IntentOutcome::Refused),
             Intent::CrashAtWorstMoment(broker) => {
                 return self
@@ -542,6 +559,7 @@ impl Playback {
         let mut link = Link::from_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
         link.is_summary = self.is_at_summary;
         link.control = self.control_use();
+        link.stage = self.stage_link();
         link.selection = self.run().known_selection();
         match &self.runs.right {
             Some(right) => link.beside(right.plan()),

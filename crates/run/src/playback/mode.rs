@@ -10,7 +10,7 @@ use partitura_lesson::{Details, Pointer, Speed};
 pub enum Mode {
     /// Each step of a lesson waits for the reader, plays its clip, and stops.
     Lesson,
-    /// The picture and the headline follow the last action. The run plays in real time.
+    /// The picture has the controls, and the headline follows the last action. The run plays in real time.
     Stage,
     /// All views, settings and tools are available.
     Workbench,
@@ -122,7 +122,7 @@ impl Playback {
         let of_step = self.step().map(|step| step.details);
         match &self.mode {
             Mode::Lesson => of_step,
-            Mode::Stage => Some(self.stage_details()),
+            Mode::Stage => Some(self.stage_tab().details()),
             Mode::Editor(editing) if editing.is_preview && of_step.is_some() => of_step,
             Mode::Editor(editing) => editing.drafted.as_ref().map(|step| step.details),
             Mode::Workbench | Mode::Live(_) => None,

@@ -3,6 +3,7 @@
 
 use super::branch::Branch;
 use super::control::CountedUse;
+use super::stage::StageState;
 use super::{IntentOutcome, Playback};
 use crate::guess::Guess;
 use crate::intent::{Intent, UndoDirection};
@@ -27,6 +28,7 @@ pub(super) struct Version {
     /// Whether the change is a use of the step's control.
     is_of_control: bool,
     branches: Vec<Branch>,
+    stage: StageState,
 }
 
 impl Playback {
@@ -51,6 +53,8 @@ impl Playback {
         let is_return = matches!(intent, Intent::Return(_));
         // These intents discard the user's changes, and so all branches.
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
+        let continues_drag =
+            matches!(&intent, Intent::Adjust(change) if change.is_of_slider()) && self.has_just(&before.change);
         let outcome = self.carry_out(intent);
 
         if self.plans() != before.run.plans {
@@ -67,8 +71,18 @@ impl Playback {
             // Neither the plans nor the answers have changed, so there is nothing to undo.
             return outcome;
         }
-        self.keep_version(before);
+        if !continues_drag {
+            self.keep_version(before);
+        }
         outcome
+    }
+
+    /// Whether the last change has this description, and was made a moment ago. A drag is one step of undo.
+    fn has_just(&self, change: &str) -> bool {
+        const MAX_GAP_US: Micros = 1_500_000;
+        let last_us = self.run().plan().actions.last().map(|action| action.at_us);
+        let gap_us = last_us.and_then(|last_us| self.now().checked_sub(last_us));
+        self.next_change(UndoDirection::Undo) == Some(change) && gap_us.is_some_and(|us| us <= MAX_GAP_US)
     }
 
     /// Pushes a version onto the undo stack, and clears the redo stack.
@@ -116,6 +130,7 @@ impl Playback {
 
         self.guesses = version.guesses;
         self.branches = version.branches;
+        self.stage = version.stage;
         self.open_step(version.step);
         self.counted = version.counted;
         self.load(&version.run.plans);
@@ -179,6 +194,7 @@ impl Playback {
             control: self.control.used.clone(),
             is_of_control: false,
             branches: self.branches.clone(),
+            stage: self.stage,
         }
     }
 
@@ -193,6 +209,8 @@ impl Playback {
             Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
             Intent::Try(preset) => return Some(format!("“{}”", preset.name())),
+            Intent::Adjust(change) => return Some(change.description()),
+            Intent::PlayFix(fix) => return Some(format!("the fix “{}”", fix.row())),
             Intent::CompareAcks => "“Compare acks”",
             Intent::CrashAtWorstMoment(_) => "the crash at the worst moment",
             Intent::Answer(_) => "your answer",

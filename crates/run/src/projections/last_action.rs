@@ -1,6 +1,7 @@
 //! The user's last action: the state just before it, and what has happened since. The stage's headline speaks of it.
 
 use super::traffic::{RecordId, RouteKey};
+use crate::busiest_key::busiest_key;
 use crate::{Action, ActionOrigin, Run};
 use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -8,6 +9,7 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::command::CommandFact;
 use partitura_engine::log::FailureWhy;
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::{Event, Fact, PositionWhy};
@@ -17,15 +19,20 @@ use partitura_engine::trace::{Event, Fact, PositionWhy};
 pub struct LastAction {
     /// The action's virtual time.
     pub at_us: Micros,
-    origin: ActionOrigin,
+    /// What the user has pressed.
+    pub origin: ActionOrigin,
     /// The commands, in the order of their execution.
     pub commands: Vec<Command>,
     /// The last command as the trace has it. `None` if it names a topic or a group that does not exist.
     pub fact: Option<CommandFact>,
     /// Whether each command has set a value that the run had already.
     pub changes_no_value: bool,
-    /// The key that a hot key or a salt is about: the first one that is salted, or else the workload's first key.
+    /// The key that the action is about: one that it adds or splits, or else the busiest one.
     pub key: Option<KeyId>,
+    /// Whether the action has added that key.
+    pub has_new_key: bool,
+    /// Whether the action has given that key a salt or a second part.
+    pub has_split_key: bool,
     /// The state just before the first command.
     pub before: BeforeAction,
     /// The events since then.
@@ -41,6 +48,10 @@ pub struct BeforeAction {
     pub leaders: Vec<Option<BrokerId>>,
     /// Whether a majority of the controllers ran.
     pub had_majority: bool,
+    /// Whether the ISR of a partition was below `min.insync.replicas`.
+    pub was_under_min_isr: bool,
+    /// The number of acknowledged records that were lost.
+    pub lost: u64,
     /// Whether the keys had a salt.
     pub was_salted: bool,
     /// The partition that was behind because the action's key alone was too much for its consumer.
@@ -199,7 +210,9 @@ impl BeforeAction {
             consumers: focus.desired_consumers(),
             leaders: partitions.map(|(_, state)| state.leader).collect(),
             had_majority: focus.controllers_have_majority(),
-            was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
+            was_under_min_isr: focus.view().partitions.iter().any(|row| row.under_min_isr),
+            lost: Metric::LOST.read(focus, None, None),
+            was_salted: focus.key_rule().has_salt(),
             hot_partition,
             blocked: blocking.map(|record| (record.partition.index, record.offset)).collect(),
         }
@@ -256,14 +269,34 @@ impl Run {
         let changes_no_value = self.has_value_of(&action.command);
         // One press of a button can issue several commands at once, which count as one action.
         let is_same_press = |last: &LastAction| {
-            matches!(action.origin, ActionOrigin::Button(_) | ActionOrigin::WorstMoment)
-                && (last.at_us, last.origin) == (action.at_us, action.origin)
+            let is_same_origin = match action.origin {
+                ActionOrigin::Button(_) | ActionOrigin::WorstMoment => last.origin == action.origin,
+                origin => origin == ActionOrigin::Continued,
+            };
+            is_same_origin && last.at_us == action.at_us
         };
         let earlier = self.projections.last_action.take().filter(is_same_press);
         let mut last = earlier.unwrap_or_else(|| self.begin_action(action));
 
         let events_before = self.world.trace().count();
+        let keys_before = self.focus().known_keys().len();
+        let split_key = self.key_that_is_split(action.command.split().1);
         self.world.command(&action.command);
+        // The headline is about a new key, about one that is split, or else about the busiest one.
+        let focus = self.focus();
+        match action.command.split().1 {
+            Command::Keys(_) if let Some(key) = focus.known_keys().get(keys_before) => {
+                last.key = Some(*key);
+                last.has_new_key = true;
+            }
+            _ if last.has_new_key => {}
+            Command::Weights(_) | Command::Distribution(_) => last.key = busiest_key(focus).map(|(key, _)| key),
+            Command::Key(_) if split_key.is_some() => {
+                last.key = split_key;
+                last.has_split_key = true;
+            }
+            _ => {}
+        }
         last.fact = self
             .world
             .trace()
@@ -282,12 +315,8 @@ impl Run {
     /// Starts the record of a user's action, with the state before it. Its commands are added as they are executed.
     fn begin_action(&self, action: &Action) -> LastAction {
         let focus = self.focus();
-        let (_addressee, command) = action.command.split();
-        // The headline is about one key: the first one that the action salts, or else the workload's first key.
-        let key = match command {
-            Command::Key(KeyRule::Salt { only, .. }) if !only.is_empty() => focus.dictionary().find_key(&only[0]),
-            _ => focus.keys().first().copied(),
-        };
+        let key = self.key_that_is_split(action.command.split().1);
+        let key = key.or_else(|| busiest_key(focus).map(|(key, _)| key));
         LastAction {
             at_us: action.at_us,
             origin: action.origin,
@@ -296,9 +325,30 @@ impl Run {
             // `execute` clears this as soon as one of the commands changes a value.
             changes_no_value: true,
             key,
+            has_new_key: false,
+            has_split_key: false,
             before: BeforeAction::new(self, key),
             since: SinceAction::default(),
         }
+    }
+
+    /// Returns the key to which `command` gives a salt or a second part that it does not have yet. Of all keys, that
+    /// is the busiest.
+    fn key_that_is_split(&self, command: &Command) -> Option<KeyId> {
+        let focus = self.focus();
+        let name = match command {
+            Command::Key(KeyRule::Salt { only, .. }) if only.is_empty() => return Some(busiest_key(focus)?.0),
+            Command::Key(KeyRule::Salt { only, .. }) => &only[0],
+            Command::Key(KeyRule::PerSubject(rules)) => {
+                let is_new = |(name, rule): &&(String, KeyRule)| {
+                    let old = focus.key_rule().of_subject(name);
+                    (old.keys_per_subject(), old.has_salt()) != (rule.keys_per_subject(), rule.has_salt())
+                };
+                &rules.iter().find(is_new)?.0
+            }
+            _ => return None,
+        };
+        focus.dictionary().find_key(name)
     }
 
     /// Whether a command only sets a value that the shown topic or group has already.

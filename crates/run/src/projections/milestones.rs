@@ -176,10 +176,7 @@ impl Milestones {
         }
         if let Fact::Commanded(CommandFact::Key(_)) = event.fact {
             self.salt.clear();
-            if let KeyRule::Salt {
-                shards: salts @ 2.., ..
-            } = *focus.key_rule()
-            {
+            if let Some(salts) = new_salts(focus, at_us) {
                 let about = About::Salt { salts };
                 self.salt
                     .extend([KeySplit, Hashed, Partitioned].map(|kind| Milestone { kind, at_us, about }));
@@ -276,6 +273,24 @@ impl Milestones {
             _ => {}
         }
     }
+}
+
+/// Returns the number of salts that a key has got at `at_us`, if there are several.
+fn new_salts(focus: Focus, at_us: Micros) -> Option<u32> {
+    let salts = |rule: &KeyRule| match *rule {
+        KeyRule::Salt {
+            shards: salts @ 2.., ..
+        } => Some(salts),
+        _ => None,
+    };
+    let KeyRule::PerSubject(rules) = focus.key_rule() else {
+        return salts(focus.key_rule());
+    };
+    let before = focus.key_rules_until(at_us.saturating_sub(1)).last()?;
+    let mut changed = rules
+        .iter()
+        .filter(|(subject, rule)| salts(rule) != salts(before.of_subject(subject)));
+    changed.find_map(|(_, rule)| salts(rule))
 }
 
 /// Returns the batch at `offset` in the log of `broker`.

@@ -157,11 +157,10 @@ impl Sheet<'_> {
 
     /// Returns the `arrivals` that have set out, the newest first, each with the share of its way that lies behind it.
     fn under_way<'a>(&self, arrivals: &'a [Arrival]) -> Vec<(&'a Arrival, f64)> {
-        let travel_us = 1e3 * Arrival::TRAVEL_MS as f64 * self.speed;
         let coming = arrivals.iter().rev().filter(|arrival| arrival.at_us > self.now);
         // A record that is not sent yet can be drawn only if the run already knows its name and its key.
         let known = coming.filter(|arrival| self.knows(arrival.record, RouteKey::Own));
-        let placed = known.map(|arrival| (arrival, 1.0 - (arrival.at_us - self.now) as f64 / travel_us));
+        let placed = known.map(|arrival| (arrival, arrival.progress(self.now, self.speed)));
         placed.filter(|(_, progress)| *progress >= 0.0).collect()
     }
 

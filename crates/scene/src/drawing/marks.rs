@@ -59,6 +59,7 @@ impl Sheet<'_> {
         let followed = tiles.iter().filter(|tile| age_ms(tile) < 0.0);
         let followed = Vec::from_iter(followed.map(|tile| (record_of(tile), tile.title.clone())));
         let has_retry_topics = !self.focus.group().side_roles().is_empty();
+        let is_stage = self.style.stage_tab.is_some();
         let all_milestones = &self.run.projections().milestones;
         let mut seen = Vec::new();
         for tile in tiles {
@@ -67,7 +68,7 @@ impl Sheet<'_> {
                 seen.push(name);
                 // The crosses of the failed attempts go with the name.
                 let milestones = record_of(tile).into_iter().flat_map(|id| all_milestones.of_record(id));
-                if has_retry_topics && tile.timer.is_none() {
+                if (has_retry_topics || is_stage) && tile.timer.is_none() {
                     tile.failures = milestones.filter(|one| one.kind == MilestoneKind::Failed).count();
                 }
             } else if has_retry_topics || followed.contains(&name) {

@@ -20,6 +20,7 @@ mod marks;
 #[cfg(test)]
 mod motion_tests;
 mod sheet;
+mod slots;
 mod state;
 mod strip;
 #[cfg(test)]
@@ -44,6 +45,7 @@ pub(crate) use strip::{
 use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
+use crate::stage::Slot;
 use crate::style::Style;
 use partitura_board::PartId;
 use partitura_draw::{ArrowKey, Layer, Rect, Shape, StaticPicture, Tile, ungrouped};
@@ -88,6 +90,8 @@ pub struct Drawing {
     /// The parts of the design board, each with the bounds of a node that represents it. A part's first entry is its
     /// own node.
     pub board_bounds: Vec<(PartId, Rect)>,
+    /// The places that are kept free for the controls of the stage.
+    pub slots: Vec<(Slot, Rect)>,
     /// The path of a record that does not fail, as pairs of an element's id and the next element's id.
     pub(crate) main_path: Vec<(String, String)>,
     /// The tiles of the records that keep their identity from one drawing to the next.

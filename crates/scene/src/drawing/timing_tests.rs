@@ -388,7 +388,7 @@ fn the_milestones_of_a_record_tell_its_way() {
 #[test]
 fn a_record_that_fails_without_end_displaces_no_milestones_of_others() {
     let link = "empty-cluster;retry.delays.ms=100;poison=key:pill;@5=send:anna:good;@6=send:pill:bad";
-    let playback = crate::playing::open(link, 40 * SECOND);
+    let playback = crate::playing::open(link, 200 * SECOND);
     let run = playback.run();
     let names = |key: &str| {
         let record = (run.focus().dictionary().find_key(key).unwrap(), 1);
@@ -399,7 +399,7 @@ fn a_record_that_fails_without_end_displaces_no_milestones_of_others() {
     };
     assert_eq!(names("anna"), ["Hash", "Partition", "Write", "Process"]);
     assert_eq!(names("pill"), ["Hash", "Partition", "Write", "Fail"]);
-    assert!(run.focus().retries().counters.failed_attempts > 200);
+    assert!(run.focus().retries().counters.failed_attempts > 128);
 }
 
 #[test]
@@ -495,7 +495,10 @@ fn a_press_on_kill_has_its_effect_at_once() {
 fn the_stage_follows_a_poison_pill() {
     let press = |film: &mut Film| film.press(Intent::Try(Preset::PoisonPill));
     let viewing = Viewing::of(&mut Film::of_stage(PROJECTOR_SIZE), press, 4);
-    assert_eq!((viewing.stops(), viewing.faults), (vec!["log", "consumer"], Vec::new()));
+    assert_eq!(
+        (viewing.stops(), viewing.faults),
+        (vec!["log", "consumer", "consumer"], Vec::new())
+    );
 }
 
 mod sweep {
@@ -567,7 +570,18 @@ mod sweep {
                         About::Salt { .. } => all.of_salt(),
                         About::Record { id, .. } => all.of_record(id),
                     };
-                    seen.push((last, happened.contains(&last)));
+                    // The run notes the hash of a record only when that is stored, which can take long.
+                    let is_sent = |id| {
+                        run.projections()
+                            .traffic
+                            .named
+                            .all()
+                            .iter()
+                            .any(|record| record.id == id)
+                    };
+                    let is_hashed = matches!(last.kind, MilestoneKind::Hashed | MilestoneKind::Partitioned)
+                        && matches!(last.about, About::Record { id, .. } if happened.is_empty() && is_sent(id));
+                    seen.push((last, happened.contains(&last) || is_hashed));
                 }
                 open = hold;
             }

@@ -24,7 +24,7 @@ const START_US: Micros = 12_000_000;
 /// How long the run goes on after the last press. Then it starts over, so that an open page does not fill the memory.
 const IDLE_US: Micros = 90_000_000;
 /// How far a still picture jumps after a press, to show its effect.
-const EFFECT_US: Micros = 8_000_000;
+const EFFECT_US: Micros = 10_000_000;
 /// The number of waiting records from which the caption speaks of a backlog.
 const BACKLOG: u64 = 30;
 
@@ -90,18 +90,18 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
     ((width / scale).round(), (height / scale).floor())
 }
 
-/// Returns the caption of the demo on the start page, in which a visitor makes the key `anna` hot, and then salts it.
+/// Returns the caption of the demo on the start page, in which a visitor makes the key `book` hot, and then salts it.
 pub fn caption(run: &Run) -> StatusLine {
     let has_backlog = Metric::UNPROCESSED.read(run.focus(), None, None) >= BACKLOG;
     let needs_salt = matches!(next_button(run), Preset::Salt);
     let (tone, text) = if needs_salt && has_backlog {
-        (HeadlineTone::Bad, "anna is hot: one consumer falls behind")
+        (HeadlineTone::Bad, "book is hot: one consumer falls behind")
     } else if needs_salt {
-        (HeadlineTone::Plain, "Most records now have the key anna")
+        (HeadlineTone::Plain, "Most records now have the key book")
     } else if !is_salted(run) {
         (HeadlineTone::Plain, "Each key goes to one partition")
     } else if has_backlog {
-        (HeadlineTone::Plain, "A random suffix spreads anna's records")
+        (HeadlineTone::Plain, "A random suffix spreads book's records")
     } else {
         (HeadlineTone::Good, "With the salt, all consumers keep up")
     };
@@ -114,16 +114,17 @@ pub fn caption(run: &Run) -> StatusLine {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::EMPTY;
+    use partitura_lesson::STAGE;
 
     #[test]
     fn the_hot_key_builds_a_backlog_and_the_salt_drains_it() {
-        let mut playback = playback(Scenario::built_in(EMPTY).unwrap(), true).unwrap();
+        let mut playback = playback(Scenario::built_in(STAGE).unwrap(), true).unwrap();
         for (button, tone) in BUTTONS.into_iter().zip([HeadlineTone::Bad, HeadlineTone::Good]) {
             assert_eq!(next_button(playback.run()), button);
             press(&mut playback, button, true);
             playback.frame(0, || true);
-            assert_eq!(caption(playback.run()).tone, tone);
+            let lag = Metric::UNPROCESSED.read(playback.run().focus(), None, None);
+            assert_eq!(caption(playback.run()).tone, tone, "lag {lag}");
             assert!(!playback.is_playing() && !is_idle(&playback));
         }
         playback.go_to(playback.moment() + IDLE_US, false);

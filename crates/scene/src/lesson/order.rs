@@ -1,7 +1,7 @@
 //! The order of the lessons.
 
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, ListedLesson, STORY, lesson_address, question_of};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, ListedLesson, STORY, is_free_mode, lesson_address, question_of};
 
 /// The lesson that is offered at the end of another one.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,11 +21,11 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let all: Vec<&'static str> = match path {
         Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),
         Some(PathId::Interview) | None => {
-            // The story comes first. `EMPTY` is a cluster for experiments, and no lesson.
+            // The story comes first. The free mode is no lesson.
             let others = BUILT_IN
                 .iter()
                 .map(|(id, _)| *id)
-                .filter(|id| *id != EMPTY && !STORY.contains(id));
+                .filter(|id| !is_free_mode(id) && !STORY.contains(id));
             STORY.iter().copied().chain(others).collect()
         }
         Some(_) => return None,
@@ -86,6 +86,6 @@ mod tests {
 
     #[test]
     fn the_last_lesson_does_not_lead_to_the_empty_cluster() {
-        assert_eq!(next_after(BUILT_IN[BUILT_IN.len() - 2].0, None), None);
+        assert_eq!(next_after(BUILT_IN[BUILT_IN.len() - 3].0, None), None);
     }
 }

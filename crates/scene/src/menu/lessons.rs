@@ -2,12 +2,14 @@
 
 use super::{Entry, Menu, MenuAction, entry};
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, question_of};
+use partitura_lesson::{BUILT_IN, EMPTY, ListedLesson, SUBJECTS, Scenario, question_of};
 
 /// Builds the menu of the built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
 #[must_use]
 pub fn lessons(open: Option<&str>) -> Menu {
-    let built_in = BUILT_IN.iter().filter_map(|(id, _)| Some((*id, question_of(id)?)));
+    // The free mode is listed once, as the stage.
+    let listed = BUILT_IN.iter().filter(|(id, _)| *id != EMPTY);
+    let built_in = listed.filter_map(|(id, _)| Some((*id, question_of(id)?)));
     let mut entries: Vec<Entry> = built_in
         .map(|(id, question)| Entry {
             current: open == Some(id),

@@ -153,7 +153,7 @@ fn setting_of(command: &Command, setup: &Setup) -> Option<ScopedSetting> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::{BUILT_IN, ControlEffect, EMPTY};
+    use partitura_lesson::{BUILT_IN, ControlEffect, is_free_mode};
     use partitura_run::Plan;
     use std::rc::Rc;
 
@@ -167,7 +167,7 @@ mod tests {
             let run = open(id);
             let own = LessonSettings::from_run(&run);
             let lesson = run.scenario();
-            assert_eq!(own.is_empty(), id == EMPTY, "{id}");
+            assert_eq!(own.is_empty(), is_free_mode(id), "{id}");
             assert_eq!(own.variants.len(), lesson.variants.len(), "{id}");
             assert!(own.variants.iter().all(|(_, is_played)| !is_played), "{id}");
             let values = lesson

@@ -32,11 +32,13 @@ pub enum Move {
 
 impl Beat {
     /// Returns the effect of the forward key in this phase of a slide. A step goes from its clip (`Watch`) to its
-    /// takeaway (`Point`), and the last one on to the summary (`Remember`). Outside a lesson, the key plays and pauses.
+    /// takeaway (`Point`), and the last one on to the summary (`Remember`). On the stage, the key plays to the next
+    /// milestone. In the workbench, it plays and pauses.
     pub fn forward(self, playback: &Playback) -> Move {
         let step = if playback.is_lesson() { playback.step() } else { None };
         let Some(step) = step else {
-            return Move::Do(Intent::TogglePlay);
+            let is_stage = playback.mode().is_stage();
+            return Move::Do(if is_stage { Intent::NextStep } else { Intent::TogglePlay });
         };
         // Skip an open question, or else press the button that the step waits for.
         if playback.is_asking() {
@@ -80,6 +82,9 @@ impl Beat {
 
     /// Returns the effect of the back key. From a step's takeaway, it replays the clip.
     pub fn back(self, playback: &Playback) -> Move {
+        if playback.mode().is_stage() {
+            return Move::Do(Intent::PreviousStep);
+        }
         if !playback.is_lesson() {
             return Move::Do(Intent::Skip { forward: false });
         }

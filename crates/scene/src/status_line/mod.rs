@@ -53,9 +53,10 @@ impl StatusLine {
         }
         // The special cases come first, in order of priority.
         let run = playback.runs().or_left(side);
-        if let Some(hold) = run.hold() {
-            let mut line = Self::plain(&hold.milestone.sentence(&run.focus().names()));
-            if matches!(hold.milestone.about, About::Failover { .. }) || hold.milestone.kind == MilestoneKind::Failed {
+        let reached = playback.reached_milestone().map(|stop| stop.milestone);
+        if let Some(milestone) = reached.or(run.hold().map(|hold| hold.milestone)) {
+            let mut line = Self::plain(&milestone.sentence(&run.focus().names()));
+            if matches!(milestone.about, About::Failover { .. }) || milestone.kind == MilestoneKind::Failed {
                 line.tone = HeadlineTone::Warn;
             }
             return Some(line);

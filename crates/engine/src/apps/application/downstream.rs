@@ -2,7 +2,7 @@
 //! the store of keys in retry.
 
 use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkLock, SinkMetrics};
-use crate::base::{KeyId, Micros, Offset, PartitionId, Random, config, grown};
+use crate::base::{KeyId, Micros, Offset, PartitionId, Random, ShortMap, config, grown};
 use crate::log::{FailureWhy, Record};
 
 /// Result of an attempt to process a record.
@@ -14,6 +14,14 @@ pub(crate) enum AttemptOutcome {
     Failed(FailureWhy),
     /// The record killed the process.
     Crash,
+}
+
+/// A value whose records fail a number of times, and then succeed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub struct FailingValue {
+    pub value: String,
+    pub times: u32,
 }
 
 config! {
@@ -35,6 +43,14 @@ config! {
             section(ProcessingFailures, 2)
         )]
         pub failure_percent: u8 = 0,
+        /// Records that fail at first: with flaky:2, the service fails twice for each record whose value is flaky,
+        /// and the third attempt succeeds. Attempts during an outage do not count.
+        #[setting(
+            925, failure.times, Consumers, form::<Vec<FailingValue>>(),
+            live(rules => Command::FailureTimes(rules)), inherited(false), label("records that fail at first"),
+            share_groups(false)
+        )]
+        pub failing_values: Vec<FailingValue> = Vec::new(),
         /// The service that the application calls. While it is down, every attempt fails.
         #[setting(
             930, downstream, Consumers, Choice(&["up", "down"]),
@@ -84,6 +100,8 @@ pub(crate) struct Downstream {
     pub lock: SinkLock,
     poison_subjects: Vec<(KeyId, bool)>,
     poison_offsets: Vec<(u16, Offset, bool)>,
+    /// How often the service has failed for each record with a failing value that has not succeeded yet.
+    failures: ShortMap<(PartitionId, Offset), u32>,
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
     /// The records that the application has handled, in all partitions that it reads.
@@ -111,6 +129,7 @@ impl Downstream {
     pub(crate) fn is_failure_free(&self) -> bool {
         !self.config.down
             && self.config.failure_percent == 0
+            && self.config.failing_values.is_empty()
             && self.poison_subjects.is_empty()
             && self.poison_offsets.is_empty()
             && self.keys.is_empty()
@@ -123,12 +142,19 @@ impl Downstream {
         self.poison_offsets = offsets;
     }
 
-    /// Decides the outcome of an attempt to process a record, given its original partition and offset. Draws a random
-    /// number only if attempts can fail at random.
+    /// Returns how often the service fails for a record with that value before it succeeds.
+    pub(crate) fn failures_of(&self, value: &str) -> u32 {
+        let rule = self.config.failing_values.iter().find(|rule| rule.value == value);
+        rule.map_or(0, |rule| rule.times)
+    }
+
+    /// Decides the outcome of an attempt to process a record, given its original partition and offset, and the
+    /// `failures` that its value brings. Draws a random number only if attempts can fail at random.
     pub(crate) fn attempt(
-        &self,
+        &mut self,
         record: &Record,
         first_at: (PartitionId, Offset),
+        failures: u32,
         random: &mut Random,
     ) -> AttemptOutcome {
         if let Some(kills_process) = self.poison_kills(record, first_at) {
@@ -141,10 +167,15 @@ impl Downstream {
         if self.config.down {
             return AttemptOutcome::Failed(FailureWhy::Outage);
         }
+        if failures > 0 && self.failures.get(&first_at).is_none_or(|failed| *failed < failures) {
+            *self.failures.or_default(first_at) += 1;
+            return AttemptOutcome::Failed(FailureWhy::Transient);
+        }
         let failure_percent = u32::from(self.config.failure_percent);
         if failure_percent > 0 && random.below(100) < failure_percent {
             return AttemptOutcome::Failed(FailureWhy::Transient);
         }
+        self.failures.remove(&first_at);
         AttemptOutcome::Done
     }
 

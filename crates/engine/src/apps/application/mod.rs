@@ -27,6 +27,7 @@ pub use config::{
     ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonTarget, RetryDelays,
     WorkerOrder,
 };
+pub use downstream::FailingValue;
 pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig, downstream_settings};
 pub(crate) use handled::HandledRecords;
 pub use handled::NeverRead;

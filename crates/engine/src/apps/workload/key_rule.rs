@@ -3,8 +3,9 @@
 
 use super::KeyDistribution;
 use super::shares::{AliasTable, weights};
-use crate::base::{Dictionary, KeyId, Micros, Random};
+use crate::base::{Dictionary, KeyId, Micros, Random, grown};
 use std::fmt::Write as _;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// The rule that derives a record's key from its subject (the entity that the record is about).
@@ -38,6 +39,8 @@ pub enum KeyRule {
         /// The distribution of the values of the key's second part.
         distribution: KeyDistribution,
     },
+    /// A salt or a uniform compound key for each of these subjects. Any other subject is its own key.
+    PerSubject(Vec<(String, KeyRule)>),
 }
 
 impl KeyRule {
@@ -57,13 +60,45 @@ impl KeyRule {
         *self != KeyRule::Subject
     }
 
-    /// Returns the number of keys per salted or compound subject, or 0 if the rule creates no keys.
+    /// Whether the rule gives any subject a salt.
+    pub fn has_salt(&self) -> bool {
+        self.any(|rule| matches!(rule, KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }))
+    }
+
+    /// Whether the rule gives any subject a compound key.
+    pub fn has_compound_key(&self) -> bool {
+        self.any(|rule| matches!(rule, KeyRule::Compound { .. }))
+    }
+
+    fn any(&self, is: fn(&KeyRule) -> bool) -> bool {
+        match self {
+            KeyRule::PerSubject(rules) => rules.iter().any(|(_, rule)| is(rule)),
+            rule => is(rule),
+        }
+    }
+
+    /// Returns the rule that applies to `subject`, which is never [`KeyRule::PerSubject`].
+    pub fn of_subject(&self, subject: &str) -> &KeyRule {
+        match self {
+            KeyRule::Salt { only, .. } if !only.is_empty() && only.iter().all(|name| name != subject) => {
+                &KeyRule::Subject
+            }
+            KeyRule::PerSubject(rules) => {
+                let own = rules.iter().find(|(name, _)| name == subject);
+                own.map_or(&KeyRule::Subject, |(_, rule)| rule)
+            }
+            rule => rule,
+        }
+    }
+
+    /// Returns the most keys that a salted or compound subject has, or 0 if the rule creates no keys.
     pub fn keys_per_subject(&self) -> u32 {
         match self {
             KeyRule::None | KeyRule::Subject => 0,
             KeyRule::Salt { shards, .. } => *shards,
             KeyRule::TimeSalt { .. } => Self::TIME_BUCKETS,
             KeyRule::Compound { count, .. } => *count,
+            KeyRule::PerSubject(rules) => rules.iter().map(|(_, rule)| rule.keys_per_subject()).max().unwrap_or(0),
         }
     }
 
@@ -71,6 +106,7 @@ impl KeyRule {
     pub fn keys_of(&self, subjects: usize) -> u64 {
         let spread = match self {
             KeyRule::Salt { only, .. } if !only.is_empty() => only.len().min(subjects),
+            KeyRule::PerSubject(rules) => return rules.iter().map(|(_, rule)| rule.keys_of(1)).sum(),
             _ => subjects,
         };
         (spread as u64).saturating_mul(u64::from(self.keys_per_subject()))
@@ -78,13 +114,14 @@ impl KeyRule {
 
     /// Returns the keys of `subject` if the rule gives it a random salt, and otherwise none.
     pub fn salted_keys(&self, subject: &str) -> Vec<String> {
-        let shards = match self {
-            KeyRule::Salt { shards, .. } if self.applies_to(subject) => *shards,
+        let rule = self.of_subject(subject);
+        let shards = match rule {
+            KeyRule::Salt { shards, .. } => *shards,
             _ => 0,
         };
         let key = |number| {
             let mut text = String::new();
-            self.write_key(subject, number, &mut text);
+            rule.write_key(subject, number, &mut text);
             text
         };
         (0..shards).map(key).collect()
@@ -94,17 +131,10 @@ impl KeyRule {
     fn write_key(&self, subject: &str, number: u32, text: &mut String) {
         text.push_str(subject);
         let _ = match self {
-            KeyRule::None | KeyRule::Subject => Ok(()),
+            KeyRule::None | KeyRule::Subject | KeyRule::PerSubject(_) => Ok(()),
             KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => write!(text, "#{number}"),
             KeyRule::Compound { part, .. } => write!(text, "|{part}-{number}"),
         };
-    }
-
-    fn applies_to(&self, subject: &str) -> bool {
-        match self {
-            KeyRule::Salt { only, .. } => only.is_empty() || only.iter().any(|name| name == subject),
-            _ => true,
-        }
     }
 }
 
@@ -114,9 +144,8 @@ pub(crate) struct KeyGenerator {
     rule: Arc<KeyRule>,
     /// The keys, grouped by subject.
     keys: Arc<Vec<KeyId>>,
-    /// For each subject, by dictionary index: the index of its first key in `keys` plus one, or 0 if it has no keys
-    /// there.
-    first: Arc<Vec<u32>>,
+    /// For each subject, by dictionary index: where its keys are in `keys`.
+    ranges: Arc<Vec<Range<u32>>>,
     /// The sampler for the second part of a compound key; `None` for a uniform choice.
     sampler: Option<Arc<AliasTable>>,
 }
@@ -132,7 +161,7 @@ impl KeyGenerator {
         Self {
             rule: Arc::new(rule),
             keys: Arc::default(),
-            first: Arc::default(),
+            ranges: Arc::default(),
             sampler: None,
         }
     }
@@ -155,23 +184,19 @@ impl KeyGenerator {
         }
 
         let mut keys = Vec::new();
-        let mut first = Vec::new();
+        let mut ranges: Vec<Range<u32>> = Vec::new();
         let mut text = String::new();
         for subject in subjects {
             let name = dictionary.key_text(*subject).clone();
-            if !rule.applies_to(&name) {
+            let own = rule.of_subject(&name);
+            if own.keys_per_subject() == 0 {
                 continue;
             }
-            let index = subject.index();
-            if index >= first.len() {
-                first.resize(index + 1, 0);
-            }
-            // The index of the subject's first key plus one, because 0 marks a subject to which the rule does not
-            // apply.
-            first[index] = u32::try_from(keys.len() + 1).map_err(|_| needed)?;
-            for number in 0..keys_per_subject {
+            let first = u32::try_from(keys.len()).map_err(|_| needed)?;
+            *grown(&mut ranges, subject.index()) = first..first + own.keys_per_subject();
+            for number in 0..own.keys_per_subject() {
                 text.clear();
-                rule.write_key(&name, number, &mut text);
+                own.write_key(&name, number, &mut text);
                 keys.push(dictionary.key_of_subject(&text, *subject).ok_or(needed)?);
             }
         }
@@ -184,7 +209,7 @@ impl KeyGenerator {
             keying.sampler = Some(Arc::new(AliasTable::new(&part_weights)));
         }
         keying.keys = Arc::new(keys);
-        keying.first = Arc::new(first);
+        keying.ranges = Arc::new(ranges);
         Ok(keying)
     }
 
@@ -194,19 +219,15 @@ impl KeyGenerator {
 
     /// Returns the salted or compound keys of a subject, or an empty slice if it has none.
     pub(crate) fn keys_of(&self, subject: KeyId) -> &[KeyId] {
-        let first = self.first.get(subject.index()).copied().unwrap_or(0) as usize;
-        let each = self.rule.keys_per_subject() as usize;
-        let keys = first
-            .checked_sub(1)
-            .and_then(|first| self.keys.get(first..first + each));
-        keys.unwrap_or_default()
+        let range = self.ranges.get(subject.index()).cloned().unwrap_or_default();
+        &self.keys[range.start as usize..range.end as usize]
     }
 
     /// Whether the rule spreads this subject, but the generator was created without it.
     pub(crate) fn lacks_keys_of(&self, subject: KeyId, dictionary: &Dictionary) -> bool {
         self.rule.keys_per_subject() > 0
             && self.keys_of(subject).is_empty()
-            && self.rule.applies_to(dictionary.key_text(subject))
+            && self.rule.of_subject(dictionary.key_text(subject)).spreads()
     }
 
     /// Picks the key for a record of `subject` that is sent at `now`, or `None` if records have no key. Draws a random
@@ -272,6 +293,27 @@ mod tests {
         assert!(keys.iter().all(|(_, n)| n.abs_diff(10_000) < 400), "{keys:?}");
         assert_eq!(drawn(&salt(&["ad-2"]), 0), [("ad-1".to_owned(), 60_000)]); // not this one
         assert_eq!(drawn(&salt(&["ad-2"]), 1).len(), 6);
+    }
+
+    #[test]
+    fn each_subject_can_have_a_rule_of_its_own() {
+        let salt = KeyRule::Salt {
+            shards: 2,
+            only: Vec::new(),
+        };
+        let compound = KeyRule::Compound {
+            part: "region".to_owned(),
+            count: 3,
+            distribution: KeyDistribution::Uniform,
+        };
+        let rules = vec![("ad-1".to_owned(), salt), ("ad-2".to_owned(), compound)];
+        let keys = |rules: &[_], about| {
+            let drawn = drawn(&KeyRule::PerSubject(rules.to_vec()), about);
+            Vec::from_iter(drawn.into_iter().map(|(key, _)| key))
+        };
+        assert_eq!(keys(&rules, 0), ["ad-1#0", "ad-1#1"]);
+        assert_eq!(keys(&rules, 1), ["ad-2|region-0", "ad-2|region-1", "ad-2|region-2"]);
+        assert_eq!(keys(&rules[1..], 0), ["ad-1"]);
     }
 
     #[test]

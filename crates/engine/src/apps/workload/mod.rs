@@ -47,6 +47,7 @@ config! {
         /// none: the partitioner chooses. salt:8: the subject and a random number from 0 to 7. That spreads a hot
         /// subject, but its order is lost, and one read becomes eight; salt:8:ad-1 salts only ad-1. compound:region:6:
         /// the subject and one of six regions, in order within each region; a distribution may follow, as in keys.
+        /// each:ad-1=salt:4,ad-2=compound:region:3 gives these subjects a rule each.
         #[setting(
             530, key, Workload, form::<KeyRule>(),
             live(rule => Command::Key(rule)), label("key"), section(Traffic, 2)
@@ -93,6 +94,12 @@ config! {
 }
 
 impl Workload {
+    /// Returns how often each of the first `count` keys comes, relative to the others.
+    #[must_use]
+    pub fn key_weights(&self, count: usize) -> Vec<u64> {
+        shares::weights(count, self.distribution, &self.weights)
+    }
+
     /// Returns the timestamp rule of the producer at `index` among those of the topic. `None` if the application sets
     /// no timestamp, so that each record has the time of its `send()`.
     #[must_use]

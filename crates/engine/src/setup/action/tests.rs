@@ -11,6 +11,7 @@ use crate::trace::{Fact, Names, Trace};
 const MORE: &[&str] = &[
     "send-to:0:no key",
     "send-to:63:key:text: with colons",
+    "failure.times:flaky:2",
     "crash:ctrl2",
     "crash:c1",
     "start:c12",

@@ -7,8 +7,8 @@ use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
 use super::{PanelSection, Setting};
 use crate::apps::application::{
-    Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, SlowRecords, application_settings, downstream_settings,
-    retry_record_settings, stream_settings,
+    FailingValue, Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, SlowRecords, application_settings,
+    downstream_settings, retry_record_settings, stream_settings,
 };
 use crate::apps::systems::{DeliveryLimit, other_brokers_settings, regions_settings, systems_settings};
 use crate::apps::workload::{KeyRule, ProducerClock, SendLimit, rate_settings, workload_settings};

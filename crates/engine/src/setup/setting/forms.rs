@@ -1,7 +1,7 @@
 //! Setting values with their own text form. Only this module reads and writes them.
 
 use super::kind::{Field, SettingForm, SettingKind, SettingValue, is_group_name, wrong};
-use crate::apps::application::{Poison, PoisonTarget, RetryDelays};
+use crate::apps::application::{FailingValue, Poison, PoisonTarget, RetryDelays};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
 use crate::assignor::Strategy;
 use crate::base::{Micros, Offset, into_message};
@@ -216,9 +216,11 @@ fn read_distribution(text: &str) -> Option<KeyDistribution> {
 
 impl TextForm for KeyRule {
     const ALLOWED: &'static str = "subject, none, salt:8, salt:8:ad-1,ad-2 (only these), salt:time:20000 (by time, \
-                                   in ms), compound:region:6 or compound:user:1000:zipf:1";
+                                   in ms), compound:region:6, compound:user:1000:zipf:1 or \
+                                   each:ad-1=salt:4,ad-2=compound:region:3";
 
-    /// Reads `none`, `subject`, `salt:time:MS`, `salt:SHARDS[:KEYS]` or `compound:PART:COUNT[:DISTRIBUTION]`.
+    /// Reads `none`, `subject`, `salt:time:MS`, `salt:SHARDS[:KEYS]`, `compound:PART:COUNT[:DISTRIBUTION]` or
+    /// `each:KEY=RULE,…`.
     fn read(text: &str) -> Result<Self, String> {
         // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
         let text = text.trim_start().trim_end_matches(' ');
@@ -241,6 +243,23 @@ impl TextForm for KeyRule {
                     shards: count(shards, KeyRule::MAX_SHARDS).ok_or_else(wrong)??,
                     only: TextForm::read(only)?,
                 })
+            }
+            "each" => {
+                let mut rules: Vec<(String, KeyRule)> = Vec::new();
+                for entry in Vec::<String>::read(rest)? {
+                    let (subject, rule) = read_own_rule(&entry).ok_or_else(wrong)??;
+                    if rules.iter().any(|(other, _)| *other == subject) {
+                        return Err(format!("names {} twice", decimal::shorten(&subject)));
+                    }
+                    if rules.len() == MAX_OWN_RULES {
+                        return Err(format!("must be at most {MAX_OWN_RULES} rules"));
+                    }
+                    rules.push((subject, rule));
+                }
+                if rules.is_empty() {
+                    return Err(wrong());
+                }
+                Ok(KeyRule::PerSubject(rules))
             }
             "compound" => {
                 let (part, rest) = rest.split_once(':').ok_or_else(wrong)?;
@@ -280,7 +299,60 @@ impl TextForm for KeyRule {
                 count,
                 distribution,
             } => format!("compound:{part}:{count}:{}", distribution.write()),
+            KeyRule::PerSubject(rules) => {
+                let entries = rules
+                    .iter()
+                    .map(|(subject, rule)| format!("{subject}={}", rule.write()));
+                format!("each:{}", write_lines(&Vec::from_iter(entries)))
+            }
         }
+    }
+}
+
+/// The most subjects that have a key rule of their own.
+const MAX_OWN_RULES: usize = 100;
+
+/// Reads `KEY=salt:SHARDS` or `KEY=compound:PART:COUNT`. Returns `None` for any other form.
+fn read_own_rule(text: &str) -> Option<Result<(String, KeyRule), String>> {
+    let (subject, rule) = text.rsplit_once('=')?;
+    let rule = match KeyRule::read(rule) {
+        Ok(rule) => rule,
+        Err(problem) => return Some(Err(problem)),
+    };
+    let is_for_one = match &rule {
+        KeyRule::Salt { only, .. } => only.is_empty(),
+        KeyRule::Compound { distribution, .. } => *distribution == KeyDistribution::Uniform,
+        _ => false,
+    };
+    let subject = subject.trim();
+    (is_for_one && !subject.is_empty()).then(|| Ok((subject.to_owned(), rule)))
+}
+
+impl TextForm for Vec<FailingValue> {
+    const ALLOWED: &'static str = "a value and 1 to 100 failures, as flaky:2, at most 100 with commas between, or none";
+
+    fn read(text: &str) -> Result<Self, String> {
+        if text.trim() == "none" {
+            return Ok(Vec::new());
+        }
+        let read = |rule: &str| {
+            let (value, times) = rule.rsplit_once(':')?;
+            Some(FailingValue {
+                value: value.trim().to_owned(),
+                times: count(times, 100)?.ok()?,
+            })
+        };
+        let rules: Option<Self> = lines(text).map(read).collect();
+        let rules = rules.filter(|rules| rules.len() <= 100 && rules.iter().all(|rule| !rule.value.is_empty()));
+        rules.ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        if self.is_empty() {
+            return "none".to_owned();
+        }
+        let rules = self.iter().map(|rule| format!("{}:{}", rule.value, rule.times));
+        write_lines(&Vec::from_iter(rules))
     }
 }
 

@@ -123,7 +123,7 @@ fn the_script_does_not_change_settings_that_the_user_chose() {
 }
 
 /// Values in their canonical form, by setting.
-const WRITTEN: [(&str, &[&str]); 16] = [
+const WRITTEN: [(&str, &[&str]); 17] = [
     (
         "keys",
         &[
@@ -141,6 +141,7 @@ const WRITTEN: [(&str, &[&str]); 16] = [
             "salt:2:https://a.example/b",
             "salt:2:one, two\n",
             "compound:region:6",
+            "each:a=b=salt:4,c=compound:region:3",
             "compound:user:1000:zipf:1",
             "compound:user:2:hot:90",
         ],
@@ -154,6 +155,7 @@ const WRITTEN: [(&str, &[&str]); 16] = [
         "poison",
         &["none", "key:goal-42", "offset:1:17,crash:key:goal-7,crash:offset:0:0"],
     ),
+    ("failure.times", &["none", "flaky:2", "fails twice:2,a:b:100"]),
     (
         "retry.delays.ms",
         &["1000", "1000,5000,30000", "1.5,1,2", "exponential:1000:3:4"],

@@ -17,12 +17,14 @@ pub fn unknown_targets(setup: &Setup) -> Vec<String> {
             _ => None,
         });
         for rule in [&topic.workload.key].into_iter().chain(from_script) {
-            let KeyRule::Salt { only: salted, .. } = rule else {
-                continue;
+            let (what, named) = match rule {
+                KeyRule::Salt { only, .. } => ("salt", Vec::from_iter(only)),
+                KeyRule::PerSubject(rules) => ("rule", Vec::from_iter(rules.iter().map(|(subject, _)| subject))),
+                _ => continue,
             };
-            for key in salted.iter().filter(|key| !may_have_key(setup, index, key)) {
+            for key in named.into_iter().filter(|key| !may_have_key(setup, index, key)) {
                 notes.push(format!(
-                    "the salt for {key} has no effect: no record of {} has that key",
+                    "the {what} for {key} has no effect: no record of {} has that key",
                     topic.name
                 ));
             }

@@ -26,7 +26,11 @@ impl World {
                 self.adopt_value_of(command);
                 self.set_poison(group, rules);
             }
-            Command::FailurePercent(_) | Command::Downstream { .. } | Command::SinkDelay(_) | Command::SinkLock(_) => {
+            Command::FailurePercent(_)
+            | Command::FailureTimes(_)
+            | Command::Downstream { .. }
+            | Command::SinkDelay(_)
+            | Command::SinkLock(_) => {
                 // The new value goes into the setup, from which the running downstream then takes its configuration.
                 self.adopt_value_of(command);
                 self.downstreams[group].config = self.setup.groups[group].downstream.clone();

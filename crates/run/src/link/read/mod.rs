@@ -9,6 +9,7 @@ use super::upgrade::{self, LinkTarget};
 use super::{Link, LinkProblem, SUMMARY, Versus, agree, packing, versus};
 use crate::ActionOrigin;
 use crate::plan::with_script;
+use crate::stage::StageTab;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
@@ -30,7 +31,7 @@ const MAX_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
 /// Names of parts that are not settings. They are suggested for a misspelt name, too.
-const NAMES: [&str; 15] = [
+const NAMES: [&str; 18] = [
     "file",
     "title",
     "task",
@@ -40,6 +41,9 @@ const NAMES: [&str; 15] = [
     "step",
     "at",
     "control",
+    "tab",
+    "fixes",
+    "present",
     "room",
     "room.key",
     "room.as",
@@ -263,6 +267,14 @@ impl LinkReader {
             }
             "at" => self.link.at_us = Some(moment(&value)?),
             "control" => self.link.control = Some(control::read(&value)?),
+            "tab" => {
+                let tab = StageTab::ALL.into_iter().find(|tab| tab.id() == value);
+                let tab = tab.ok_or("tab must be keys, failover or retries")?;
+                self.link.stage.get_or_insert_default().tab = tab;
+            }
+            "fixes" => self.link.stage.get_or_insert_default().fixes_us = Some(moment(&value)?),
+            "present" if value == "on" => self.link.stage.get_or_insert_default().is_presented = true,
+            "present" => return Err("present must be on".to_owned()),
             "room" => self.link.view_id = Some(ViewId::named(&value)?),
             "room.key" => self.link.view_key = value,
             "room.as" => {

@@ -27,6 +27,7 @@ impl Playback {
         };
         match self.act(&actions.commands, ActionOrigin::Button(preset)) {
             IntentOutcome::Done => {
+                self.stage.tab = Some(preset.tab());
                 self.pause_at = None;
                 self.set_playing(true);
                 // The headline of the stage says what has happened.

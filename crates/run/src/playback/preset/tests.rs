@@ -1,7 +1,7 @@
 //! The buttons and settings of the free mode add up to one run.
 
 use super::*;
-use crate::free_mode::FREE_MODE;
+use crate::free_mode::LOADED_CLUSTER;
 use crate::intent::{Intent, UndoDirection};
 use crate::link::Link;
 use crate::symptom::{SymptomKind, Symptoms};
@@ -63,7 +63,7 @@ impl Page {
 
 #[test]
 fn a_few_presses_show_all_subjects_in_one_run() {
-    let mut page = Page::open(FREE_MODE);
+    let mut page = Page::open(LOADED_CLUSTER);
     page.press(Preset::HotKey, 5);
     let backlog = page.read(Metric::UNPROCESSED);
     assert!(
@@ -109,7 +109,7 @@ fn a_key_gets_hot_in_an_older_link_whose_consumers_take_no_time() {
 
 #[test]
 fn a_poison_pill_keeps_the_policy_that_the_user_has_chosen() {
-    let mut page = Page::open(&format!("{FREE_MODE};failure.policy=skip"));
+    let mut page = Page::open(&format!("{LOADED_CLUSTER};failure.policy=skip"));
     page.press(Preset::PoisonPill, 1);
     assert_eq!(page.read(Metric::SKIPPED), 1);
 }
@@ -121,7 +121,7 @@ fn one_undo_takes_back_a_whole_press() {
         Intent::Try(Preset::PoisonPill),
         Intent::CompareAcks,
     ] {
-        let mut page = Page::open(FREE_MODE);
+        let mut page = Page::open(LOADED_CLUSTER);
         let before = (page.playback.plans(), page.playback.moment());
         page.playback.execute(intent);
         page.watch(10);
@@ -133,7 +133,7 @@ fn one_undo_takes_back_a_whole_press() {
 #[test]
 fn a_new_run_says_so() {
     let says_so = |outcome| matches!(outcome, IntentOutcome::Said(notice) if notice.starts_with("This is a new run"));
-    let mut page = Page::open(FREE_MODE);
+    let mut page = Page::open(LOADED_CLUSTER);
     assert!(!says_so(
         page.playback.execute(Intent::Set(Setting::PARTITIONS, "6".into()))
     ));
@@ -156,7 +156,7 @@ fn a_new_run_says_so() {
 #[test]
 fn a_crash_at_the_worst_moment_loses_records_only_with_acks_1() {
     for acks in ["all", "1"] {
-        let mut page = Page::open(FREE_MODE);
+        let mut page = Page::open(LOADED_CLUSTER);
         page.playback.execute(Intent::Set(Setting::ACKS, acks.into()));
         page.watch(5);
         let leader = first_leader(page.playback.run().focus()).unwrap();
@@ -183,7 +183,7 @@ fn intents() -> Vec<Intent> {
 
 fn assert_presses_keep_the_past(cases: u32) {
     proptest!(ProptestConfig::with_cases(cases), |(presses in prop::collection::vec((select(intents()), 1..40_u64), 1..8))| {
-        let mut page = Page::open(FREE_MODE);
+        let mut page = Page::open(LOADED_CLUSTER);
         for (intent, tenths) in presses {
             // The press comes one microsecond later, because a replay to its own moment would include it.
             let (before_us, digest) = (page.playback.moment(), page.digest());

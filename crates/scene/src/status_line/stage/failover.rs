@@ -4,8 +4,10 @@ use super::{Aftermath, Claim};
 use partitura_engine::base::{BrokerId, NodeId, Offset};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::log::Log;
-use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
+use partitura_engine::observe::{BrokerView, ClusterView, Metric, PartitionView};
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
+use partitura_format::grouped;
 use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
 use partitura_run::symptom::{Symptom, SymptomKind};
 
@@ -29,8 +31,14 @@ enum Consequence {
     NewLeader {
         partition: u16,
         number: u32,
+        /// The acknowledged records that were lost since. `None` if there are none, and nobody would expect any.
+        lost: Option<u64>,
     },
     NoLeader {
+        partition: u16,
+    },
+    /// Without the broker, this partition's ISR is below `min.insync.replicas`.
+    UnderMinIsr {
         partition: u16,
     },
     /// The broker led nothing, and is in no ISR any more.
@@ -111,12 +119,21 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
         .iter()
         .filter(has_led)
         .min_by_key(|row| row.leader.is_some());
+    let is_short =
+        |row: &&PartitionView| row.under_min_isr && row.replicas.contains(&broker) && !row.isr.contains(&broker);
+    if let Some(row) = view.partitions.iter().find(is_short)
+        && !after.action.before.was_under_min_isr
+        && view.partitions.iter().all(|row| row.leader.is_some())
+    {
+        return Consequence::UnderMinIsr { partition: row.index };
+    }
     if let Some(row) = led {
         let partition = row.index;
         return match row.leader {
             Some(leader) => Consequence::NewLeader {
                 partition,
                 number: view.broker_ids.of(leader),
+                lost: lost_since(after),
             },
             None => Consequence::NoLeader { partition },
         };
@@ -130,6 +147,14 @@ fn consequence(after: &Aftermath, broker: BrokerId) -> Consequence {
     }
 }
 
+/// Counts the acknowledged records that were lost since the action. That there are none is news only after an earlier
+/// loss, or without `acks=all`.
+fn lost_since(after: &Aftermath) -> Option<u64> {
+    let before = after.action.before.lost;
+    let lost = Metric::LOST.read(after.focus, None, None).saturating_sub(before);
+    (lost > 0 || before > 0 || after.run.value(Setting::ACKS) != "all").then_some(lost)
+}
+
 impl Claim for OutageClaim {
     /// Returns the tone and the headline for a broker's outage and its worst consequence.
     fn words(&self) -> (HeadlineTone, String) {
@@ -138,10 +163,27 @@ impl Claim for OutageClaim {
             Consequence::None => (Warn, cause),
             Consequence::Unnoticed => (Bad, format!("{cause}, so its heartbeats stop")),
             Consequence::WritesWait => (Bad, format!("{cause}, so writes wait until a controller notices")),
-            Consequence::NewLeader { partition, number } => {
-                (Warn, format!("{cause}, so broker {number} now leads P{partition}"))
+            Consequence::NewLeader {
+                partition,
+                number,
+                lost,
+            } => {
+                let elected = format!("{cause}, so broker {number} now leads P{partition}");
+                match lost {
+                    None => (Warn, elected),
+                    Some(0) => (Warn, format!("{elected}, and this time nothing is lost")),
+                    Some(1) => (Bad, format!("{elected}, and 1 acknowledged record is lost")),
+                    Some(lost) => (
+                        Bad,
+                        format!("{elected}, and {} acknowledged records are lost", grouped(lost)),
+                    ),
+                }
             }
             Consequence::NoLeader { partition } => (Bad, format!("{cause}, so P{partition} has no leader")),
+            Consequence::UnderMinIsr { partition } => (
+                Bad,
+                format!("{cause}, so the ISR of P{partition} is too small for acks=all"),
+            ),
             Consequence::OutOfIsr => (Warn, format!("{cause}, so it is out of the ISR")),
             Consequence::MajorityLost { stuck } => {
                 let stuck = stuck.map(|index| format!(", and P{index} gets no new leader"));
@@ -157,6 +199,8 @@ impl Claim for OutageClaim {
         match (symptom.kind, &self.consequence) {
             (SymptomKind::BrokerDown, _) | (SymptomKind::RecordsWait, Consequence::WritesWait) => is_of_broker,
             (SymptomKind::Unwritable, Consequence::Unnoticed | Consequence::WritesWait) => true,
+            // The counter has the earlier losses.
+            (SymptomKind::RecordsLost, Consequence::NewLeader { lost, .. }) => lost.is_some(),
             (SymptomKind::NoLeader, Consequence::NoLeader { partition }) => symptom.partitions == [*partition],
             (SymptomKind::NoController, Consequence::MajorityLost { .. } | Consequence::NoMajority) => true,
             _ => false,

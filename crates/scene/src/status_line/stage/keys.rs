@@ -2,6 +2,8 @@
 
 use super::{Aftermath, Claim};
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_engine::base::murmur2::partition_for_key;
+use partitura_run::busiest_key;
 use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
 use partitura_run::projections::last_action::{HotPartition, overloads_owner};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
@@ -15,10 +17,16 @@ const CAUGHT_UP: u64 = 10;
 
 pub(super) struct KeyClaim {
     key: String,
+    /// Whether a second part splits the key, and not a salt.
+    is_compound: bool,
     state: KeyState,
 }
 
 enum KeyState {
+    /// The key is new, and its records have gone to this partition.
+    New {
+        partition: u16,
+    },
     /// The workload gives the key this share of its records.
     Skewed {
         percent: u8,
@@ -34,6 +42,11 @@ enum KeyState {
     Unsalted,
     /// The key has a salt, but its records have not gone to several partitions yet.
     Salted,
+    /// All of the key's salts hash to one partition.
+    Collides {
+        salts: usize,
+        partition: u16,
+    },
     /// The salted key has gone to this many partitions.
     Spread {
         partitions: usize,
@@ -52,17 +65,36 @@ enum Recovery {
 impl KeyClaim {
     fn new(after: &Aftermath, state: KeyState) -> Option<Self> {
         let key = after.focus.dictionary().key_text(after.action.key?).to_string();
-        Some(Self { key, state })
+        let is_compound = matches!(after.focus.key_rule().of_subject(&key), KeyRule::Compound { .. });
+        Some(Self {
+            key,
+            is_compound,
+            state,
+        })
+    }
+
+    /// Says where a key goes that the action has added, once it has been sent to one partition.
+    pub(super) fn new_key(after: &Aftermath) -> Option<Self> {
+        let plain = &after.action.since.plain;
+        let partition = *plain
+            .keys()
+            .next()
+            .filter(|_| after.action.has_new_key && plain.len() == 1)?;
+        Self::new(after, KeyState::New { partition })
     }
 
     /// Describes how far a new hot key has got: it is configured, fills a partition, or overloads a consumer. Returns
     /// `None` unless the workload has a hot key.
     pub(super) fn hot_key(after: &Aftermath) -> Option<Self> {
-        let KeyDistribution::Hot { percent } = after.focus.distribution() else {
-            return None;
+        let focus = after.focus;
+        let (key, percent) = busiest_key(focus).filter(|(key, _)| Some(*key) == after.action.key)?;
+        let is_skewed = match focus.distribution() {
+            KeyDistribution::Hot { .. } => true,
+            KeyDistribution::Weights => percent > 50 && focus.rate() > 0,
+            _ => false,
         };
         // The distribution picks subjects, such as customers. With another rule, the hot one is not a key.
-        if *after.focus.key_rule() != KeyRule::Subject {
+        if !is_skewed || *focus.key_rule().of_subject(focus.dictionary().key_text(key)) != KeyRule::Subject {
             return None;
         }
         let since = &after.action.since;
@@ -89,20 +121,32 @@ impl KeyClaim {
     /// The claim after the records have got their subjects as keys again.
     pub(super) fn plain_keys(after: &Aftermath) -> Option<Self> {
         match Self::hot_key(after) {
-            None if after.action.before.was_salted => Self::new(after, KeyState::Unsalted),
+            None if after.action.before.was_salted && !after.action.has_new_key => Self::new(after, KeyState::Unsalted),
             claim => claim,
         }
     }
 
-    /// Returns how far a new salt has spread the key, or `None` if the salt is not in effect.
+    /// Returns how far a new salt or second part has spread the key, or `None` if that is not in effect.
     pub(super) fn salt(after: &Aftermath) -> Option<Self> {
         // The action may have failed, because the engine refuses a salt that makes too many keys.
-        if !matches!(after.focus.key_rule(), KeyRule::Salt { .. }) {
+        let focus = after.focus;
+        let name = focus.dictionary().key_text(after.action.key?);
+        let salted = focus.key_rule().salted_keys(name);
+        if !focus.key_rule().of_subject(name).spreads() || !after.action.has_split_key {
             return None;
         }
         // The number of partitions that have got the salted key since the action.
         let partitions = after.action.since.salted.len();
         if partitions < 2 {
+            let hashed = |key: &String| partition_for_key(key.as_bytes(), focus.partition_count().max(1).into());
+            // Another partitioner can hash in its own way, so the records must confirm it.
+            if let Some(&partition) = after.action.since.salted.keys().next()
+                && salted.len() > 1
+                && salted.iter().all(|key| hashed(key) == u32::from(partition))
+            {
+                let salts = salted.len();
+                return Self::new(after, KeyState::Collides { salts, partition });
+            }
             return Self::new(after, KeyState::Salted);
         }
         // The partition that the key had overloaded, if any, and how far it has recovered.
@@ -155,6 +199,11 @@ impl Claim for KeyClaim {
     fn words(&self) -> (HeadlineTone, String) {
         let key = &self.key;
         match self.state {
+            KeyState::New { partition } => (Plain, format!("The new key {key} goes to P{partition}")),
+            KeyState::Collides { salts: 2, partition } => (Warn, format!("Both salts of {key} hash to P{partition}")),
+            KeyState::Collides { salts, partition } => {
+                (Warn, format!("All {salts} salts of {key} hash to P{partition}"))
+            }
             KeyState::Skewed { percent } => (Warn, format!("The key {key} now gets {percent} % of the records")),
             KeyState::Hot { partition } => (Warn, format!("The key {key} is hot: most records go to P{partition}")),
             KeyState::Overloads { partition } => (
@@ -165,9 +214,11 @@ impl Claim for KeyClaim {
                 Plain,
                 "The salt is gone: records have their plain keys again".to_owned(),
             ),
+            KeyState::Salted if self.is_compound => (Plain, format!("The key {key} gets a second part")),
             KeyState::Salted => (Plain, format!("The key {key} gets a salt: a random suffix")),
             KeyState::Spread { partitions, hot } => {
-                let cause = format!("The salt spreads {key} over {partitions} partitions");
+                let means = if self.is_compound { "second part" } else { "salt" };
+                let cause = format!("The {means} spreads {key} over {partitions} partitions");
                 match hot {
                     Some((index, Recovery::CatchesUp)) => (Plain, format!("{cause}, so P{index} catches up")),
                     Some((index, Recovery::CaughtUp)) => (Good, format!("{cause}, so P{index} has caught up")),

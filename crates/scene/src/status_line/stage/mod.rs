@@ -8,6 +8,7 @@ mod consumers;
 mod failover;
 mod failures;
 mod keys;
+mod settings;
 #[cfg(test)]
 mod tests;
 
@@ -26,6 +27,7 @@ use partitura_run::Run;
 use partitura_run::headline::HeadlineTone;
 use partitura_run::projections::last_action::LastAction;
 use partitura_run::symptom::{Symptom, SymptomKind, Symptoms};
+use settings::SettingClaim;
 
 /// More badges than these would push the picture aside.
 const MAX_BADGES: usize = 2;
@@ -83,8 +85,11 @@ impl Aftermath<'_> {
         if general.has_effect() {
             let commands = self.action.commands.iter().rev();
             let mut shown = commands.filter(|command| self.run.is_for_shown(command));
-            if let Some(claim) = shown.find_map(|command| self.claim_of(command.split().1)) {
+            if let Some(claim) = shown.clone().find_map(|command| self.claim_of(command.split().1)) {
                 return Some(claim);
+            }
+            if let Some(claim) = shown.find_map(|command| SettingClaim::new(self, command.split().1)) {
+                return Some(Box::new(claim));
             }
         }
         Some(Box::new(general))
@@ -93,9 +98,12 @@ impl Aftermath<'_> {
     /// Returns the claim about one command, if there is more to say than that it was executed.
     fn claim_of(&self, command: &Command) -> Option<Box<dyn Claim>> {
         Some(match command {
-            Command::Distribution(KeyDistribution::Hot { .. }) => Box::new(KeyClaim::hot_key(self)?),
+            Command::Keys(_) => Box::new(KeyClaim::new_key(self)?),
+            Command::Distribution(KeyDistribution::Hot { .. }) | Command::Weights(_) => {
+                Box::new(KeyClaim::hot_key(self)?)
+            }
             Command::Key(KeyRule::Subject) => Box::new(KeyClaim::plain_keys(self)?),
-            Command::Key(KeyRule::Salt { .. }) => Box::new(KeyClaim::salt(self)?),
+            Command::Key(KeyRule::Salt { .. } | KeyRule::PerSubject(_)) => Box::new(KeyClaim::salt(self)?),
             Command::Consumers(count) => Box::new(ConsumerClaim::new(self, *count)),
             Command::Group { group, consumers } if group == self.focus.group().name() => {
                 Box::new(ConsumerClaim::new(self, *consumers))
@@ -133,7 +141,7 @@ impl Aftermath<'_> {
 /// Returns the badges of the worst faults that the claim does not cover.
 fn badges(symptoms: &Symptoms, claim: &dyn Claim) -> Vec<SymptomMark> {
     // A loss becomes a warning after a while, but stays worth a badge.
-    let needs_badge = |one: &&Symptom| one.kind == SymptomKind::RecordsLost || (one.is_fault() && !claim.covers(one));
+    let needs_badge = |one: &&Symptom| (one.kind == SymptomKind::RecordsLost || one.is_fault()) && !claim.covers(one);
     let faults = Vec::from_iter(
         symptoms
             .iter()

@@ -72,5 +72,5 @@ fn the_retry_topics_fold_away_when_another_subject_follows() {
         after(&mut playback, preset, 8);
         drawing(&playback, playback.stage_view(), SIZES[0]).logs.len()
     });
-    assert_eq!(logs, [3, 6, 4, 3]);
+    assert_eq!(logs, [3, 6, 6, 3]);
 }

@@ -17,6 +17,7 @@ mod tests;
 mod traffic;
 
 pub(super) use legend::legend;
+pub(crate) use stack::MAX_BROKERS as MAX_STACKED;
 
 use crate::alerts::Lamp;
 use crate::drawing::Sheet;

@@ -154,7 +154,12 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     }
 
     // A salted subject shows its salted keys in turn.
-    let Some(&subject) = sheet.highlighted_keys.first().or(sheet.focus.known_keys().first()) else {
+    let chosen = flow.load.as_ref().and_then(|load| {
+        let key = load.named.get(sheet.style.stage_key).or(load.named.last())?;
+        sheet.focus.dictionary().find_key(&key.name)
+    });
+    let first = sheet.highlighted_keys.first().or(sheet.focus.known_keys().first());
+    let Some(subject) = chosen.or(first.copied()) else {
         return Vec::new();
     };
     let routes_of_subject = || routes().filter(|route| route.subject == Some(subject));

@@ -4,9 +4,11 @@ use super::layout::Layout;
 use super::output::Output;
 use super::{Flow, sources};
 use crate::drawing::{Click, Sheet};
+use crate::stage::Slot;
 use crate::symptom_marks::SymptomMark;
 use partitura_draw::{Ink, Point, Rect, Shape};
 use partitura_lesson::ViewId;
+use partitura_run::stage::StageTab;
 use partitura_run::symptom::{Symptom, SymptomArea};
 
 const GAP: f64 = 6.0;
@@ -23,6 +25,8 @@ struct Head {
     name: String,
     /// The destination of a click, and a description of what it shows.
     leads: Option<(ViewId, &'static str)>,
+    /// The slot in which the stage has a field for the name.
+    field: Option<Slot>,
 }
 
 impl Head {
@@ -34,6 +38,7 @@ impl Head {
             kind: kind.into(),
             name: String::new(),
             leads: None,
+            field: None,
         }
     }
 
@@ -53,9 +58,16 @@ impl Head {
             name.text.clear();
         }
 
-        let right = self.left + kind.width() + name.width();
+        let mut right = self.left + kind.width() + name.width();
+        let field = self.field.filter(|_| sheet.has_name_fields());
+        let has_field = field.is_some();
+        if let Some(slot) = field {
+            let field = sheet.name_slot(slot, self.left + kind.width(), y, self.right);
+            name = name.fit(field.w - GAP);
+            right = field.right();
+        }
         // `leads` is the view that a click opens. The preview on the start page has no such links.
-        let is_clickable = !sheet.request.choices.is_preview && right > self.left;
+        let is_clickable = !sheet.request.choices.is_preview && right > self.left && !has_field;
         if is_clickable && let Some((view, about)) = self.leads {
             let description = format!("{}: {about}", format!("{} {}", self.kind, self.name).trim());
             let bounds = Rect::new(self.left, y - 0.7 * sheet.font, right - self.left, 1.4 * sheet.font);
@@ -118,6 +130,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
         let topic = Head {
             name: sheet.focus.topic().name.clone(),
             leads: Some((ViewId::Brokers, "The brokers that hold these partitions")),
+            field: Some(Slot::TopicName),
             ..Head::new("lanes", left.max(layout.strips.x), group_left - GAP, format!("{kind} "))
         };
         let end = topic.draw(sheet, layout.head, &mut shapes) + sheet.font + GAP;
@@ -133,13 +146,40 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, output: Opti
     // In a close-up, and with several groups, each card has the name of its group instead.
     if !flow.is_close_up && flow.groups.len() == 1 {
         let right = output_left.map_or(sheet.size.0, |left| left - GAP);
-        group(sheet, flow, group_left, right).draw(sheet, layout.head, &mut shapes);
+        let head = Head {
+            field: flow.load.as_ref().map(|_| Slot::GroupName),
+            ..group(sheet, flow, group_left, right)
+        };
+        head.draw(sheet, layout.head, &mut shapes);
     }
     if let Some((output, left)) = output.zip(output_left) {
         let head = Head::new("tail", left, sheet.size.0, output.heading(sheet));
         head.draw(sheet, layout.head, &mut shapes);
     }
     sheet.layer("heads", shapes);
+    add_slots(sheet, flow, layout);
+}
+
+/// Keeps the places above the headings free for the controls of the stage.
+fn add_slots(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
+    /// The widths of the controls of these things, in pixels.
+    const TOPIC_WIDTH: f64 = 190.0;
+    const GROUP_WIDTH: f64 = 380.0;
+    const SERVICE_WIDTH: f64 = 260.0;
+    if sheet.has_controls(StageTab::Keys) {
+        let group_left = layout.output.right() - GROUP_WIDTH;
+        let topic_left = layout.strips.x.min(group_left - TOPIC_WIDTH - 2.0 * GAP);
+        if flow.load.is_some() {
+            sheet.slot_above(Slot::NewKey, layout.keys.x, layout.keys.right());
+        }
+        sheet.slot_above(Slot::Topic, topic_left, topic_left + TOPIC_WIDTH);
+        sheet.slot_above(Slot::Group, group_left, layout.output.right());
+    } else if sheet.has_controls(StageTab::Retries) {
+        let service_left = layout.output.right() - SERVICE_WIDTH;
+        let left = layout.producers.as_ref().map_or(layout.keys.x, |card| card.rect.x);
+        sheet.slot_above(Slot::Producer, left, service_left - GAP);
+        sheet.slot_above(Slot::Service, service_left, layout.output.right());
+    }
 }
 
 /// Returns the heading of the consumers: the name of their group or share group.
@@ -169,6 +209,10 @@ fn draw_symptom(sheet: &mut Sheet, flow: &Flow, left: Point, width: f64) {
     };
     if let Some(mark) = flow.symptoms.iter().find(has_no_shape).map(SymptomMark::from) {
         let badge = mark.badge_within(width, sheet.font);
+        // The tabs of the stage have a badge for it, too.
+        if badge.width() > width && sheet.style.stage_tab.is_some() {
+            return;
+        }
         // A badge that is too wide moves to the left, and one that would cross the top edge moves down.
         let left = Point::new(
             left.x + (width - badge.width()).min(0.0),

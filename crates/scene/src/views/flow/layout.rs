@@ -8,7 +8,6 @@ use super::scale::{self, Scale};
 use super::{Flow, hash, sources};
 use crate::drawing::{ProducerCard, RowBounds, Sheet};
 use partitura_draw::{Point, Rect};
-use partitura_engine::apps::workload::KeyRule;
 
 /// The most height that a row takes.
 const MAX_PITCH: f64 = 300.0;
@@ -26,6 +25,9 @@ const WIDTH_FOR_DIGITS: f64 = 860.0;
 const SHARE_ABOVE: f64 = 0.68;
 /// The distance between two keys if there is space, in multiples of the font size.
 const KEY_PITCH_EMS: f64 = 5.4;
+/// The width of the keys' column if each key has a slider, as a share of the picture's, and its least width in pixels.
+const SLIDERS_SHARE: f64 = 0.22;
+const MIN_SLIDERS_WIDTH: f64 = 230.0;
 /// The least height of the keys' column, as a share of the rows'.
 const MIN_KEYS_SHARE: f64 = 0.6;
 /// The height for each row, in multiples of the font size, from which the producers' card has two lines.
@@ -127,6 +129,7 @@ impl Layout {
             Spacing::WIDE
         };
         let (width, height) = sheet.size;
+        let controls_height = sheet.controls_height();
         let margin = spacing.margin.min((0.015 * height).floor());
         let hash_height = parts.hash_lines as f64 * hash::line_height(sheet);
         // Side topics are the retry topics and the DLQ. Their rows are below those of the partitions.
@@ -142,7 +145,7 @@ impl Layout {
         let axis_height = if parts.has_squares { sheet.font + 1.0 } else { 0.0 };
 
         // The picture grows if not even the lowest rows fit.
-        let around_rows = 2.0 * margin + head_height + axis_height + hash_height;
+        let around_rows = controls_height + 2.0 * margin + head_height + axis_height + hash_height;
         let min_side_pitch = 2.0 * sheet.font;
         let sides_height = side_topics.len() as f64 * min_side_pitch;
         // There is always space for three rows of partitions.
@@ -159,7 +162,7 @@ impl Layout {
         let side_pitch = (rows_height / all_rows).clamp(min_side_pitch, MAX_PITCH);
         let sides_height = side_pitch * side_topics.len() as f64;
         let pitch = ((rows_height - sides_height) / main_rows).min(MAX_PITCH);
-        let top = margin + UNUSED_SHARE_ABOVE * (rows_height - sides_height - pitch * main_rows);
+        let top = controls_height + margin + UNUSED_SHARE_ABOVE * (rows_height - sides_height - pitch * main_rows);
         let head = Rect::new(0.0, top, width, head_height);
         let axis = Rect::new(0.0, head.bottom(), width, axis_height);
 
@@ -171,7 +174,7 @@ impl Layout {
         layout.output.h += sides_height;
         layout.hash = Rect::new(
             spacing.margin,
-            margin + head_height + axis_height + rows_height,
+            controls_height + margin + head_height + axis_height + rows_height,
             width - 2.0 * spacing.margin,
             hash_height,
         );
@@ -242,18 +245,31 @@ impl Layout {
         let cards = column(output.x - rail - card_width, output.x - rail);
 
         // The gate stands for the hash, between the keys and the partitions' names.
-        let has_digits = flow.has_keys && !parts.has_output && width >= WIDTH_FOR_DIGITS;
+        let sliders_width = if sources::has_sliders(sheet, flow) {
+            (SLIDERS_SHARE * width).max(MIN_SLIDERS_WIDTH)
+        } else {
+            0.0
+        };
+        let has_digits = flow.has_keys && !parts.has_output && width - sliders_width >= WIDTH_FOR_DIGITS;
         let (keys, gate, names_x) = if flow.has_keys {
-            let keys_width = sources::names_width(sheet, flow).min(spacing.max_keys_share * width);
+            let keys_width = if sliders_width > 0.0 {
+                sliders_width
+            } else {
+                sources::names_width(sheet, flow).min(spacing.max_keys_share * width)
+            };
             // The digits of the first key stand above its ribbon.
             let top_margin = if has_digits { 0.7 * font } else { 0.0 };
             // The keys are `KEY_PITCH_EMS` apart and centred, but take at least `MIN_KEYS_SHARE` of the height.
             let h = (KEY_PITCH_EMS * font * sheet.focus.known_keys().len() as f64)
-                .max(MIN_KEYS_SHARE * height)
+                .max(if flow.load.is_some() {
+                    height
+                } else {
+                    MIN_KEYS_SHARE * height
+                })
                 .min(height - top_margin);
             let keys = Rect::new(spacing.margin, area.y + (top_margin + height - h) / 2.0, keys_width, h);
             // The second part of a compound key is a word, and not only a number.
-            let is_compound = matches!(sheet.focus.key_rule(), KeyRule::Compound { .. });
+            let is_compound = sheet.focus.key_rule().has_compound_key();
             let gate_x = keys.right() + spacing.split_share * width * if is_compound { 1.4 } else { 1.0 };
             let gate = Rect {
                 x: gate_x,

@@ -31,6 +31,7 @@ use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::projections::system::Party;
 use partitura_run::projections::traffic::Traffic;
+use partitura_run::stage::{KeyLoad, StageTab};
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
@@ -65,6 +66,8 @@ struct Flow<'r> {
     names_keys: bool,
     /// Whether the step shows only the log, its writer and its readers, under their own names.
     is_close_up: bool,
+    /// The keys that the stage has controls for. Each has a row, and all others share one.
+    load: Option<KeyLoad>,
 }
 
 /// A group that reads the topic.
@@ -131,6 +134,10 @@ impl<'r> Flow<'r> {
             names_keys: wants_keys || follows_records || is_close_up,
             share_group: share_group.map(|(_, group)| group),
             is_close_up,
+            load: match sheet.style.stage_tab {
+                Some(StageTab::Keys) => KeyLoad::new(focus),
+                _ => None,
+            },
         }
     }
 

@@ -61,6 +61,10 @@ fn longest_backlog(sheet: &Sheet, flow: &Flow, side_topics: &[SideTopic]) -> u64
 
 /// Whether the records of the topic are drawn as squares.
 pub(super) fn has_squares(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTopic]) -> bool {
+    // The controls of the keys must not move when one is turned up.
+    if flow.load.is_some() {
+        return true;
+    }
     if sheet.run.scenario().lag_axis.is_some() {
         return !sheet.style.details.is_chosen(Detail::Offsets);
     }

@@ -135,6 +135,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             format!("key: {} + salt", challenge.subject)
         }
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
+        (Some(challenge), KeyRule::PerSubject(_)) => format!("key: {} + suffix", challenge.subject),
     };
     let mut facts = vec![counted(count.into(), "partition"), counted(stored_records, "record")];
     let is_behind = !readers.is_empty() && waiting > TRANSIENT_BACKLOG;

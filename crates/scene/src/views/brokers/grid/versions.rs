@@ -27,7 +27,8 @@ const SHOWN_US: Micros = 3_000_000;
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let world = sheet.focus.world();
     let above = cluster.grid.above;
-    if !world.uses_versions() {
+    // The stage has the controller in that corner, and no control for the versions.
+    if !world.uses_versions() || sheet.style.stage_tab.is_some() {
         return;
     }
 

@@ -4,6 +4,7 @@ use super::Stack;
 use super::layout::Shelf;
 use crate::drawing::Sheet;
 use crate::sessions::is_cut;
+use crate::stage::Slot;
 use crate::views::brokers::broker::{BrokerLook, add_hotspot, role_badges};
 use crate::views::brokers::controller;
 use crate::views::brokers::role::Role;
@@ -33,6 +34,9 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack) -> Vec<Shape> {
         ));
         sheet.layer(format!("broker-{}", broker.id.0), shapes);
         add_hotspot(sheet, broker, frame, shelf.name);
+        if let Some(buttons) = shelf.buttons {
+            sheet.slot(Slot::Broker(broker.id), buttons);
+        }
 
         if let Some(card) = layout.controller {
             let y = frame.centre().y;

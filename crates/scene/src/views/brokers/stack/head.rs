@@ -2,6 +2,7 @@
 
 use super::{Stack, buffer};
 use crate::drawing::{Click, Sheet};
+use crate::stage::Slot;
 use crate::symptom_marks::SymptomMark;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
@@ -10,6 +11,7 @@ use partitura_draw::symbols::{Badge, Stack as Squares};
 use partitura_draw::{Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId};
 use partitura_format::{counted, grouped};
 use partitura_lesson::Detail;
+use partitura_run::stage::StageTab;
 
 const GAP: f64 = 10.0;
 /// The most lost records that get a square.
@@ -27,6 +29,15 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, is_opened: bool) {
         card.shapes(symptoms.of_producers().map(|symptom| severity_ink(symptom.severity))),
     );
     sheet.target(Target::Producers, card.rect);
+    if sheet.has_controls(StageTab::Failover) {
+        let middle = 0.45 * sheet.size.0;
+        sheet.slot_above(Slot::Producer, card.rect.x, middle);
+        sheet.slot_above(
+            Slot::Isr,
+            middle,
+            layout.shelves.first().map_or(middle, |shelf| shelf.frame.right()),
+        );
+    }
     // Waiting records count as stuck only while a symptom blocks the writes.
     let stuck = if row.blocking_symptom(sheet).is_some() {
         row.waiting
@@ -98,7 +109,14 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
     }
 
     // The topic's name is left out if the text would take more than half of the remaining width.
-    let names = [format!("{} P{index}", sheet.focus.topic().name), format!("P{index}")];
+    let mut names = [format!("{} P{index}", sheet.focus.topic().name), format!("P{index}")];
+    if sheet.has_name_fields() {
+        let field = sheet.name_slot(Slot::TopicName, x, y, head.right());
+        let topic = sheet.text(x, y, Ink::Soft, &sheet.focus.topic().name).strong();
+        sheet.layer("topic", vec![Shape::Text(topic.fit(field.right() - x))]);
+        x = field.right() + GAP;
+        names[0] = names[1].clone();
+    }
     let blank = sheet.text(x, y, Ink::Soft, "").strong();
     let name = blank
         .clone()

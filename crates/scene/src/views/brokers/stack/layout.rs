@@ -16,6 +16,9 @@ const STRIP_SHARE: f64 = 0.76;
 const MAX_STRIP_HEIGHT: f64 = 76.0;
 /// The height for each shelf, in multiples of the font size, from which the cards above have two lines.
 const EMS_FOR_TALL_CARDS: f64 = 8.5;
+/// The width of a broker's buttons beside its name, in multiples of the font size, and their height below it.
+const BUTTONS_EMS: f64 = 7.2;
+const BUTTONS_HEIGHT: f64 = 34.0;
 /// The share of any unused height that goes above the stack.
 const TOP_MARGIN_SHARE: f64 = 0.45;
 
@@ -69,6 +72,8 @@ pub(super) struct Shelf<'v> {
     /// The space for the broker's name and role.
     pub(super) name: Rect,
     pub(super) strip: Rect,
+    /// The space for the broker's buttons on the stage.
+    pub(super) buttons: Option<Rect>,
 }
 
 /// The bounds of the stack's parts.
@@ -115,7 +120,7 @@ impl<'v> Layout<'v> {
         // From the top: the cards, and then the shelves. `pitch` is the height of a shelf with the gap above it.
         let margin = spacing.margin * font;
         let head_height = ProducerCard::height(font, height >= EMS_FOR_TALL_CARDS * font * count);
-        let top_margin = margin.min(0.015 * height);
+        let top_margin = sheet.controls_height() + margin.min(0.015 * height);
         let bottom_margin = 0.75 * font;
         let free_height = height - head_height - top_margin - bottom_margin;
         // A tenth of a pitch stays free below the last shelf.
@@ -151,19 +156,35 @@ impl<'v> Layout<'v> {
         // The trunk is the space left of the shelves, in which the producer's ribbon comes down.
         let left = margin + spacing.trunk * font;
 
+        let (is_stage, is_narrow) = (sheet.style.stage_tab.is_some(), sheet.is_narrow());
         // Inside a shelf, from the left: the space for the crown, the broker's name, and the strip.
         let shelf = |(index, broker): (usize, &'v BrokerView)| {
             let frame = Rect::new(left, card.y + gap + pitch * index as f64, right - left, pitch - gap);
-            let name = Rect::new(left + spacing.crown * font, frame.y, spacing.name * font, frame.h);
+            let mut name = Rect::new(left + spacing.crown * font, frame.y, spacing.name * font, frame.h);
+            // A narrow picture has the buttons below the name, if the shelf is high enough.
+            let mut buttons = None;
+            if is_stage && !is_narrow {
+                buttons = Some(Rect::new(name.right(), frame.y, BUTTONS_EMS * font, frame.h));
+            } else if is_stage && frame.h >= 2.6 * font + BUTTONS_HEIGHT {
+                name.h -= BUTTONS_HEIGHT;
+                buttons = Some(Rect::new(
+                    frame.x + 2.0,
+                    name.bottom(),
+                    name.right() - frame.x - 4.0,
+                    BUTTONS_HEIGHT - 2.0,
+                ));
+            }
+            let strip_left = buttons.map_or(0.0, |buttons| buttons.right()).max(name.right());
             let strip_height = (STRIP_SHARE * frame.h).min(MAX_STRIP_HEIGHT).round();
             Shelf {
                 broker,
                 frame,
                 name,
+                buttons,
                 strip: Rect::new(
-                    name.right(),
+                    strip_left,
                     frame.centre().y - strip_height / 2.0,
-                    strips_right - name.right(),
+                    strips_right - strip_left,
                     strip_height,
                 ),
             }

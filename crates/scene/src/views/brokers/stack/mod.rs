@@ -23,7 +23,7 @@ use partitura_run::holds::Hold;
 use partitura_run::projections::milestones::{About, MilestoneKind};
 
 /// Up to this many brokers all get a row, even those without a replica.
-pub(super) const MAX_BROKERS: usize = 4;
+pub(crate) const MAX_BROKERS: usize = 4;
 
 /// The data and the layout from which all parts of the stack are drawn.
 struct Stack<'v> {

@@ -123,6 +123,12 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
             None if !flow.has_keys => {
                 producer_names(sheet.focus).unwrap_or_else(|| counted(flow.view.producers.len() as u64, "producer"))
             }
+            None if flow.load.is_some() => if super::has_sliders(sheet, flow) {
+                "long tail"
+            } else {
+                "tail"
+            }
+            .to_owned(),
             None if left_out == 0 => "others".to_owned(),
             None => format!("+{left_out}"),
         },
@@ -130,7 +136,7 @@ pub(super) fn sources(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Source
         bands: bands(subject),
     };
 
-    let has_rest = left_out > 0 || rates.keys().any(|(subject, ..)| subject.is_none());
+    let has_rest = left_out > 0 || flow.load.is_some() || rates.keys().any(|(subject, ..)| subject.is_none());
     let all = subjects.iter().copied().map(Some).chain(has_rest.then_some(None));
     let sources: Vec<Source> = all.map(source).collect();
     match &sources[..] {
@@ -255,6 +261,13 @@ fn moved_from(sheet: &Sheet, flow: &Flow, key: &str, current: u16) -> Option<u16
 /// Returns the subjects (unsalted keys) that get a row, and the number left out. They keep the order of the workload, so
 /// that the hash visibly scatters them.
 fn subjects(sheet: &Sheet, flow: &Flow, routes: &[Route], layout: &Layout) -> (Vec<KeyId>, usize) {
+    if let Some(load) = &flow.load {
+        let ids = load
+            .named
+            .iter()
+            .filter_map(|key| sheet.focus.dictionary().find_key(&key.name));
+        return (ids.collect(), 0);
+    }
     // A topic that was created during the run has keys only in case it gets a rate.
     let is_silent = sheet.focus.rate() == 0 && sheet.run.setup().find_topic(&sheet.focus.topic().name).is_none();
     let workload = if is_silent { &[] } else { sheet.focus.keys() };

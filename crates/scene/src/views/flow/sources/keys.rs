@@ -6,6 +6,7 @@ use super::ribbons::{Ribbon, Ribbons};
 use super::salt::SaltProgress;
 use super::{partition_by, partitioners};
 use crate::drawing::{CaptionStyle, Click, Sheet, turn_into};
+use crate::stage::Slot;
 use crate::target::Target;
 use crate::views::flow::Flow;
 use crate::views::flow::layout::Layout;
@@ -17,12 +18,15 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::murmur2::murmur2;
 use partitura_format::listed;
 use partitura_run::projections::traffic::RouteKey;
+use partitura_run::stage::StageTab;
 use tiny_sort::stable::sort;
 
 /// The space beside the name of a key, on both sides together, and the most height of its box, in multiples of the font
 /// size.
 const PADDING_EMS: f64 = 0.5;
 const BOX_EMS: f64 = 1.7;
+/// The share of a key's slot that its name takes. The style sheet of the stage has the same.
+const NAME_SHARE: f64 = 0.42;
 /// The distance between two salted ribbons that have no remainder.
 const SALT_GAP: f64 = 3.0;
 /// Tells the tile of a typed key from those of records.
@@ -48,6 +52,11 @@ impl KeyRows {
     }
 }
 
+/// Whether the row of each key has its controls: a field for the name, and a slider for the rate.
+pub(in crate::views::flow) fn has_sliders(sheet: &Sheet, flow: &Flow) -> bool {
+    flow.load.is_some() && sheet.has_controls(StageTab::Keys)
+}
+
 /// Returns the width that the names of the keys need.
 pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
     let keys = sheet
@@ -63,14 +72,15 @@ pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
 }
 
 /// Places the `sources` (the keys on the left) one below the other, each with enough height for its ribbons.
-pub(super) fn lay_out(sheet: &Sheet, layout: &Layout, sources: &[Source]) -> KeyRows {
+pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout, sources: &[Source]) -> KeyRows {
     let typed = sheet.request.choices.key.as_deref().filter(|key| !key.is_empty());
     let name_of = |source: &Source| source.subject.map(|key| sheet.shown.palette.text(key));
     // A key that the user has typed gets an extra row at the top, unless a source has that key.
     let has_typed_row = typed.is_some_and(|key| sources.iter().all(|source| name_of(source) != Some(key)));
 
+    let min_height = sheet.font * if has_sliders(sheet, flow) { 2.1 } else { 1.35 };
     let heights = |salt_pitch: f64| {
-        let height = |source: &Source| (source.keys().len() as f64 * salt_pitch).max(1.35 * sheet.font);
+        let height = |source: &Source| (source.keys().len() as f64 * salt_pitch).max(min_height);
         let typed = has_typed_row.then_some(sheet.font);
         Vec::from_iter(typed.into_iter().chain(sources.iter().map(height)))
     };
@@ -113,14 +123,26 @@ fn spread(min_heights: &[f64], bounds: Rect) -> Vec<f64> {
 }
 
 /// Draws the column of keys: the name of each source on its colour, and the labels of its ribbons.
-pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, sources: &[Source], rows: &KeyRows, ribbons: &Ribbons) {
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    sources: &[Source],
+    rows: &KeyRows,
+    ribbons: &Ribbons,
+) {
     let names = Vec::from_iter(sources.iter().map(|source| &*source.name));
     let column = layout.keys;
     let distances = rows.ys.windows(2).map(|pair| pair[1] - pair[0] - 1.5);
     let height = distances.fold(BOX_EMS * sheet.font, f64::min);
     let mut shapes = Vec::new();
     for (index, (source, &y)) in sources.iter().zip(&rows.ys).enumerate() {
-        let bounds = around(Point::new(column.centre().x, y), column.w, height);
+        let mut bounds = around(Point::new(column.centre().x, y), column.w, height);
+        if has_sliders(sheet, flow) {
+            let slot = source.subject.map_or(Slot::Tail, |_| Slot::Key(source.name.clone()));
+            sheet.slot(slot, bounds);
+            bounds.w *= NAME_SHARE;
+        }
         let (fill, ink) = match source.subject {
             Some(key) => (Ink::Key(sheet.shown.palette.colour(key)), Ink::OnKey),
             None => (Ink::Cell, Ink::Soft),
@@ -133,7 +155,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, sources: &[Source], rows:
         let name = sheet.text(bounds.centre().x, y, ink, &source.name).strong();
         shapes.push(Shape::Text(
             name.middle()
-                .fit_among(column.w - 0.8 * PADDING_EMS * sheet.font, &names),
+                .fit_among(bounds.w - 0.8 * PADDING_EMS * sheet.font, &names),
         ));
         sheet.keep_clear(bounds);
         if source.is_producer {
@@ -154,7 +176,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, sources: &[Source], rows:
 /// `has_space` says that the ribbons of the source are far enough apart for a label each.
 fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ribbon, has_space: bool) {
     let band = &source.bands[ribbon.band];
-    let texts = match (band.key, band.moved_from.zip(ribbon.partition), sheet.focus.key_rule()) {
+    let rule = sheet.focus.key_rule().of_subject(&source.name);
+    let texts = match (band.key, band.moved_from.zip(ribbon.partition), rule) {
         (RouteKey::Part(key), ..) if has_space => {
             // Where `ad-1|region-3` does not fit, `region-3` or `3` is enough.
             let whole = sheet.shown.palette.text(key);

@@ -8,7 +8,7 @@ mod partitioner;
 mod ribbons;
 mod salt;
 
-pub(super) use keys::names_width;
+pub(super) use keys::{has_sliders, names_width};
 pub(super) use partitioner::{first_partitions, is_keyless, newest_key, partition_by, partition_of, partitioners};
 pub(super) use ribbons::Ribbons;
 
@@ -23,7 +23,7 @@ use crate::target::Target;
 /// Draws the ribbons, either from the producers' card or from the keys through the hash, and returns them.
 pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]) -> Ribbons {
     let sources = bands::sources(sheet, flow, layout);
-    let keys = flow.has_keys.then(|| keys::lay_out(sheet, layout, &sources));
+    let keys = flow.has_keys.then(|| keys::lay_out(sheet, flow, layout, &sources));
     let ribbons = Ribbons::new(sheet, flow, layout, rows, &sources, keys.as_ref());
     if let Some(card) = &layout.producers {
         ribbons.draw(sheet, flow, rows, &sources);
@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, layout: &Layout, rows: &[Row]
     } else if let Some(keys) = &keys {
         gate::draw_box(sheet, flow, layout);
         ribbons.draw(sheet, flow, rows, &sources);
-        keys::draw(sheet, layout, &sources, keys, &ribbons);
+        keys::draw(sheet, flow, layout, &sources, keys, &ribbons);
         gate::draw_results(sheet, flow, layout, &sources, keys, &ribbons);
         // The way of the key that the user has typed, if any.
         keys::draw_typed(sheet, flow, layout, rows, keys, &ribbons);

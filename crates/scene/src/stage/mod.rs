@@ -1,0 +1,193 @@
+//! The controls and the counters of the stage, as values. The page renders them, and the storms press them.
+
+mod counters;
+mod failover;
+mod keys;
+mod retries;
+#[cfg(test)]
+mod tests;
+
+pub use counters::{Counter, counters, fixes_as_text, tab_of};
+
+use crate::shown::ShownRun;
+use partitura_draw::Colour;
+use partitura_engine::base::BrokerId;
+use partitura_engine::setup::Setting;
+use partitura_run::Run;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::stage::{KeyLoad, StageChange, StageTab};
+use std::rc::Rc;
+
+/// A place in the picture that is kept free for the controls of one thing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub enum Slot {
+    Key(String),
+    Tail,
+    NewKey,
+    TopicName,
+    Topic,
+    GroupName,
+    Group,
+    Producer,
+    Service,
+    Isr,
+    Broker(BrokerId),
+}
+
+/// Where a control stands if the picture has no slot for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Fallback {
+    /// In the bar below the picture.
+    Bar,
+    /// Behind that bar's button *More*, unless the bar has space.
+    More,
+    /// Nowhere: it is for a key that is not the chosen one.
+    Hidden,
+}
+
+/// A control of the stage.
+#[derive(Clone)]
+pub struct Control {
+    /// Identifies the control in its tab: `partitions`, `rate-2`.
+    pub id: String,
+    /// The name of what it changes, or the text of a button.
+    pub label: String,
+    /// A sentence that explains it, such as Kafka's default for its timer. It can be empty.
+    pub hint: String,
+    /// Its place in the picture.
+    pub slot: Option<Slot>,
+    #[allow(missing_docs)] // Plain data.
+    pub fallback: Fallback,
+    #[allow(missing_docs)] // Plain data.
+    pub widget: Widget,
+}
+
+/// The kind of a control, with its value and its intents. An intent is `None` where the control cannot work just now.
+#[derive(Clone)]
+#[allow(missing_docs)] // Plain data.
+pub enum Widget {
+    Button(Option<Intent>),
+    Switch {
+        is_on: bool,
+        toggle: Option<Intent>,
+    },
+    /// Each option has its text, whether it is chosen, and the intent that chooses it.
+    Choice(Vec<(&'static str, bool, Intent)>),
+    /// With `set`, the value can be typed, too.
+    Stepper {
+        value: String,
+        less: Option<Intent>,
+        more: Option<Intent>,
+        set: Option<Rc<dyn Fn(String) -> Intent>>,
+    },
+    /// Records per second.
+    Slider {
+        value: u32,
+        max: u32,
+        set: Rc<dyn Fn(u32) -> Intent>,
+    },
+    /// A field for a name. `focus` is the intent of entering it, which chooses a key that is not chosen yet.
+    Name {
+        value: String,
+        colour: Option<Colour>,
+        set: Rc<dyn Fn(String) -> Intent>,
+        focus: Option<Intent>,
+    },
+    /// Opens the broker's menu.
+    Menu(BrokerId),
+}
+
+impl Control {
+    fn new(id: impl Into<String>, label: impl Into<String>, widget: Widget) -> Self {
+        Self {
+            id: id.into(),
+            label: label.into(),
+            hint: String::new(),
+            slot: None,
+            fallback: Fallback::Bar,
+            widget,
+        }
+    }
+
+    fn on(self, slot: Slot) -> Self {
+        let slot = Some(slot);
+        Self { slot, ..self }
+    }
+
+    fn rare(self) -> Self {
+        let fallback = Fallback::More;
+        Self { fallback, ..self }
+    }
+
+    fn hint(self, hint: impl Into<String>) -> Self {
+        let hint = hint.into();
+        Self { hint, ..self }
+    }
+}
+
+/// Returns the controls of the open tab, without those that cannot work in this run.
+pub fn controls(playback: &Playback, shown: &ShownRun) -> Vec<Control> {
+    let run = playback.run();
+    let tab = playback.stage_tab();
+    let mut controls = match tab {
+        StageTab::Keys => keys::controls(playback, shown),
+        StageTab::Failover => failover::controls(run, shown),
+        StageTab::Retries => retries::controls(run),
+    };
+    if run.is_continuous() {
+        let again = Widget::Button(Some(Intent::Adjust(StageChange::StartAgain(tab))));
+        let again = Control::new("start-again", "Start again", again).rare();
+        controls.push(again.hint("A calm run with your names"));
+    }
+    controls
+}
+
+fn set(setting: &'static Setting, value: impl ToString) -> Intent {
+    Intent::Adjust(StageChange::Set(setting, value.to_string()))
+}
+
+/// Returns a stepper from `value` to its neighbours in `steps`, which are in ascending order.
+fn stepper(
+    text: String,
+    value: f64,
+    steps: &[f64],
+    intent: &dyn Fn(f64) -> Intent,
+    set: Option<Rc<dyn Fn(String) -> Intent>>,
+) -> Widget {
+    // A value that was set elsewhere can lie between two steps. The tolerance is for a rounded one.
+    let less = steps.iter().rfind(|step| **step < 0.99 * value);
+    let more = steps.iter().find(|step| **step > 1.01 * value);
+    Widget::Stepper {
+        value: text,
+        less: less.copied().map(intent),
+        more: more.copied().map(intent),
+        set,
+    }
+}
+
+/// Returns a stepper for a whole number from `min` to `max`.
+fn count_stepper(value: u32, min: u32, max: u32, intent: &dyn Fn(u32) -> Intent) -> Widget {
+    Widget::Stepper {
+        value: value.to_string(),
+        less: (value > min).then(|| intent(value - 1)),
+        more: (value < max).then(|| intent(value + 1)),
+        set: None,
+    }
+}
+
+/// Returns the choice among the `values` of a setting, each with its text.
+fn choice(run: &Run, setting: &'static Setting, values: &[(&'static str, &str)]) -> Widget {
+    let current = run.value(setting);
+    let option = |&(text, value): &(&'static str, &str)| (text, value == current, set(setting, value));
+    Widget::Choice(values.iter().map(option).collect())
+}
+
+/// Returns the switch for the stream of records, if the stage can change that.
+fn stream(run: &Run) -> Option<Control> {
+    KeyLoad::new(run.focus())?;
+    let is_on = run.focus().rate() > 0;
+    let toggle = Some(Intent::Adjust(StageChange::Stream(!is_on)));
+    Some(Control::new("stream", "Stream", Widget::Switch { is_on, toggle }).on(Slot::Producer))
+}

@@ -1,0 +1,102 @@
+//! The controls of the tab *Retries*.
+
+use super::{Control, Slot, Widget, choice, count_stepper, keys, stepper, stream};
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::setup::Setting;
+use partitura_run::Run;
+use partitura_run::intent::Intent;
+use partitura_run::live_change::can_change;
+use partitura_run::preset::Preset;
+use partitura_run::stage::{RecordKind, ServiceState, StageChange};
+use std::rc::Rc;
+
+/// The most retries, because each can have a topic with a row of its own.
+const MAX_RETRIES: u32 = 4;
+const BACKOFFS_S: [f64; 10] = [0.5, 1.0, 2.0, 3.0, 4.0, 5.0, 8.0, 10.0, 20.0, 30.0];
+
+pub(super) fn controls(run: &Run) -> Vec<Control> {
+    let focus = run.focus();
+    let mut controls = Vec::new();
+    if focus.topic().producers > 0 {
+        for (id, label, kind) in [
+            ("send", "Send a good one", RecordKind::Good),
+            ("send-flaky", "Fails twice", RecordKind::FailsTwice),
+            ("send-pill", "Poison pill", RecordKind::PoisonPill),
+        ] {
+            let change = StageChange::Send(kind);
+            if change.is_possible(run) {
+                controls.push(Control::new(id, label, Widget::Button(Some(Intent::Adjust(change)))).on(Slot::Producer));
+            }
+        }
+        controls.extend(stream(run).map(Control::rare));
+    }
+    if focus.group().is_stand_in {
+        return controls;
+    }
+
+    let state = ServiceState::of(focus);
+    let option = |one: ServiceState| (one.row(), one == state, Intent::Adjust(StageChange::Service(one)));
+    let service = Widget::Choice(ServiceState::ALL.map(option).to_vec());
+    let service = Control::new("service", "Service", service).on(Slot::Service);
+    controls.push(service.hint("A flaky service fails 3 of 10 calls"));
+    if can_change(focus, Setting::FAILURE_POLICY) {
+        controls.extend(of_policy(run));
+    }
+    for (id, preset) in [("fix-bug", Preset::FixBug), ("redrive", Preset::Redrive)] {
+        let button = Widget::Button(preset.is_offered(run).then_some(Intent::Try(preset)));
+        controls.push(Control::new(id, preset.name(), button).rare());
+    }
+    controls.extend(keys::topic_name(run));
+    controls
+}
+
+/// Returns the controls for what the consumers do with a record that fails. Each restarts them.
+fn of_policy(run: &Run) -> [Control; 3] {
+    let focus = run.focus();
+    let application = &focus.desired_setup(focus.group).groups[focus.group].application;
+    let policies = [
+        ("forever", "stop"),
+        ("in place", "in-place"),
+        ("retry topics", "retry-topics"),
+        ("skip", "skip"),
+    ];
+    let policy = choice(run, Setting::FAILURE_POLICY, &policies);
+
+    let delays = &application.delays;
+    let count = (1..).take_while(|attempts| delays.after(*attempts).is_some()).count() as u32;
+    let backoff_us = delays.after(1).unwrap_or_default();
+    let backoff_s = backoff_us as f64 / 1e6;
+    let set_delays = |count: u32, backoff: String| Intent::Adjust(StageChange::Retries { count, backoff });
+    let unused = |value: &str| Widget::Stepper {
+        value: value.to_owned(),
+        less: None,
+        more: None,
+        set: None,
+    };
+    let retries = match application.policy {
+        FailurePolicy::Stop => unused("∞"),
+        FailurePolicy::InPlace | FailurePolicy::RetryTopics | FailurePolicy::SeekBack => {
+            count_stepper(count, 1, MAX_RETRIES, &|count| set_delays(count, backoff_s.to_string()))
+        }
+        _ => unused("–"),
+    };
+    let backoff = match application.policy {
+        FailurePolicy::Skip | FailurePolicy::SpringDefault => unused("–"),
+        _ => stepper(
+            format!("{backoff_s} s"),
+            backoff_s,
+            &BACKOFFS_S,
+            &|seconds| set_delays(count, seconds.to_string()),
+            Some(Rc::new(move |text| set_delays(count, text))),
+        ),
+    };
+    [
+        Control::new("policy", "Retry", policy)
+            .rare()
+            .hint("What a consumer does with a record that fails. After the last retry, it goes to the DLQ."),
+        Control::new("retries", "Retries", retries).rare(),
+        Control::new("backoff", "Backoff", backoff)
+            .rare()
+            .hint("The wait before the first retry. A change sets all waits."),
+    ]
+}

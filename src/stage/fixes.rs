@@ -1,0 +1,131 @@
+//! The table that compares the fixes for the hot key. A worker plays them, so the picture goes on.
+
+use crate::browser::is_narrower;
+use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::icon::Icon;
+use crate::context::{Pace, RunContext, use_run};
+use crate::worker::{JobWorker, spawn_until_dropped};
+use partitura_engine::base::Micros;
+use partitura_format::{clock_s, time_exact};
+use partitura_jobs::SentRun;
+use partitura_run::Plan;
+use partitura_run::intent::Intent;
+use partitura_run::stage::{Fix, FixOutcome, FixTable};
+use partitura_scene::stage::fixes_as_text;
+use yew::prelude::*;
+
+/// In a narrower window, the table covers the picture, so it folds when a row is played.
+const BESIDE_PX: f64 = 760.0;
+
+#[partitura_component::component]
+pub fn FixesTable() -> Html {
+    let context = use_run(Pace::Still);
+    let before = context.read().playback.before_fixes();
+    let comparison = use_state(|| None::<Result<FixTable, String>>);
+    let played = use_state_eq(|| None::<Fix>);
+    let is_folded = use_state_eq(|| false);
+    use_effect_with(before.clone(), {
+        let (context, comparison) = (context.clone(), comparison.setter());
+        let (played, is_folded) = (played.setter(), is_folded.setter());
+        move |before| {
+            comparison.set(None);
+            played.set(None);
+            is_folded.set(false);
+            let task = before.clone().map(|(plan, at_us)| {
+                spawn_until_dropped(async move { comparison.set(Some(compare(&context, &plan, at_us).await)) })
+            });
+            move || drop(task)
+        }
+    });
+    let Some((_, at_us)) = before else {
+        return Html::default();
+    };
+
+    let row = |outcome: &FixOutcome| {
+        let fix = outcome.fix;
+        let (set_played, is_folded) = (played.setter(), is_folded.setter());
+        let play = context.callback(move |context, _| {
+            set_played.set(Some(fix));
+            is_folded.set(is_narrower(BESIDE_PX));
+            context.execute(Intent::PlayFix(fix));
+        });
+        let name = button("link", "")
+            .pressed(*played == Some(fix))
+            .on(play)
+            .text(fix.row());
+        let trend = outcome.trend();
+        TableRow::new([
+            TableCell::heading(name),
+            TableCell::count(outcome.lag),
+            TableCell::new(trend).class(trend),
+            TableCell::count(outcome.out_of_order),
+            TableCell::count(outcome.partitions),
+            TableCell::count(outcome.at_source),
+        ])
+    };
+    let close = context.on_intent().reform(|_| Intent::CompareFixes(false));
+    let unfold = is_folded.setter();
+    let (title, body, text) = match &*comparison {
+        None => (
+            "Fixes".to_owned(),
+            html! { <p role="status">{ "Playing each fix…" }</p> },
+            None,
+        ),
+        Some(Err(problem)) => ("Fixes".to_owned(), html! { <p role="alert">{ problem }</p> }, None),
+        Some(Ok(FixTable {
+            key,
+            overload,
+            outcomes,
+        })) => {
+            let head = headings([
+                "Fix",
+                "Lag",
+                "Trend",
+                "Out of order",
+                "Partitions for a total",
+                "Waiting at source",
+            ]);
+            let method = format!(
+                "Each is played for {} from {}. Press one to watch it.",
+                time_exact(Fix::PLAYED_US),
+                clock_s(at_us)
+            );
+            let rows = Vec::from_iter(outcomes.iter().map(row));
+            let overload = overload.map(|(rate, capacity)| {
+                let text = format!("{rate} records a second come in, and all consumers together process {capacity}.");
+                html! { <p class="grows">{ text }{ " Spreading the key cannot be enough." }</p> }
+            });
+            let table = html! { <>{ overload }<DataTable {head} {rows} ruled=true /><p>{ method }</p></> };
+            (format!("Fixes for {key}"), table, Some(fixes_as_text(outcomes)))
+        }
+    };
+    html! {
+        <section class="fixes" aria-label="The fixes compared" data-testid="fixes">
+            <header>
+                <h2>{ title }</h2>
+                if *is_folded { { button("quiet", "").folded().on(Callback::from(move |_| unfold.set(false))).text("Show") } }
+                if let Some(text) = text {
+                    { button("ghost", "copy-fixes").on(context.callback(move |context, _| context.copy(text.clone()))).text("Copy") }
+                }
+                { button("ghost square", "close-fixes").label("Close the table").on(close).icon(Icon::Close) }
+            </header>
+            if !*is_folded { { body } }
+        </section>
+    }
+}
+
+async fn compare(context: &RunContext, plan: &Plan, at_us: Micros) -> Result<FixTable, String> {
+    let file = context.lesson_file().await?;
+    let run = {
+        let page = context.read();
+        SentRun::new(
+            plan,
+            page.playback.run().selection(),
+            at_us,
+            page.origin.as_deref(),
+            &file,
+        )
+    };
+    JobWorker::start().await?.compare_fixes(run).await
+}

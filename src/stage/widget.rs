@@ -1,0 +1,98 @@
+//! Renders one control of the stage.
+
+use super::fields::{NameField, RateSlider};
+use crate::browser::under;
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::context::{MenuKind, RunContext};
+use partitura_run::intent::Intent;
+use partitura_scene::stage::{Control, Widget};
+use partitura_scene::target::Target;
+use yew::prelude::*;
+
+pub(super) fn view(context: &RunContext, control: &Control) -> Html {
+    let Control { id, label, hint, .. } = control;
+    let on_intent = context.on_intent();
+    let on = |intent: &Option<Intent>| match intent.clone() {
+        Some(intent) => on_intent.reform(move |_: MouseEvent| intent.clone()),
+        None => Callback::noop(),
+    };
+    let name = html! { <span class="name" aria-hidden="true">{ label }</span> };
+    let (class, inner) = match control.widget.clone() {
+        Widget::Button(intent) => {
+            let button = button("quiet", id.clone()).disabled(intent.is_none());
+            ("of-button", button.on(on(&intent)).text(label.clone()))
+        }
+        Widget::Switch { is_on, toggle } => {
+            let switch = button("quiet", id.clone()).pressed(is_on).disabled(toggle.is_none());
+            ("of-button", switch.on(on(&toggle)).text(label.clone()))
+        }
+        Widget::Choice(options) => {
+            let option = |(text, is_chosen, intent): (&'static str, bool, Intent)| {
+                let button = button("choice", format!("{id}-{}", text.replace(' ', "-")));
+                button.pressed(is_chosen).on(on(&Some(intent))).text(text)
+            };
+            let options = options.into_iter().map(option);
+            (
+                "labelled",
+                html! { <>{ name }<div class="choices" role="group" aria-label={label.clone()}>{ for options }</div></> },
+            )
+        }
+        Widget::Stepper { value, less, more, set } => {
+            let step = |word: &str, sign: &'static str, intent: &Option<Intent>| {
+                let button = button("quiet square", format!("{id}-{word}")).label(format!("{label}: {word}"));
+                button.disabled(intent.is_none()).on(on(intent)).text(sign)
+            };
+            let value = match set {
+                Some(set) => {
+                    let on_set = on_intent.reform(move |text| set(text));
+                    html! { <NameField id={id.clone()} label={label.clone()} {value} {on_set} /> }
+                }
+                None => html! { <output data-testid={id.clone()}>{ value }</output> },
+            };
+            let stepper = html! {
+                <div class="stepper" role="group" aria-label={label.clone()}>
+                    { step("less", "−", &less) }{ value }{ step("more", "+", &more) }
+                </div>
+            };
+            ("labelled", html! { <>{ name }{ stepper }</> })
+        }
+        Widget::Slider { value, max, set } => {
+            let on_set = on_intent.reform(move |rate| set(rate));
+            (
+                "of-rate",
+                html! { <>{ name }<RateSlider id={id.clone()} label={label.clone()} {value} {max} {on_set} /></> },
+            )
+        }
+        Widget::Name {
+            value,
+            colour,
+            set,
+            focus,
+        } => {
+            let is_chosen = colour.is_some() && focus.is_none();
+            let has_name = colour.is_none() && !value.is_empty();
+            let field = html! {
+                <NameField
+                    id={id.clone()}
+                    label={label.clone()}
+                    {value}
+                    colour={colour.map(|colour| colour.token())}
+                    {is_chosen}
+                    on_set={on_intent.reform(move |name| set(name))}
+                    on_focus={focus.map(|intent| on_intent.reform(move |()| intent.clone()))}
+                />
+            };
+            ("of-name", html! { <>if has_name { { name } }{ field }</> })
+        }
+        Widget::Menu(broker) => {
+            let open = context.on_change(move |page, event| {
+                page.layout.menu = Some((MenuKind::Thing(Target::Broker(broker)), under(&event)));
+            });
+            let menu = button("ghost square", id.clone()).label(label.clone()).menu(None);
+            ("of-menu", menu.on(open).icon(Icon::More))
+        }
+    };
+    let title = (!hint.is_empty()).then(|| hint.clone());
+    html! { <div key={id.clone()} class={classes!("widget", class)} {title}>{ inner }</div> }
+}
