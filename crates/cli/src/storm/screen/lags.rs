@@ -24,6 +24,15 @@ struct Recount {
     waiting: RangeInclusive<u64>,
 }
 
+/// Counts the records that wait in all partitions of the shown topic. `None` while it is not clear where the group stands.
+pub(in crate::storm) fn recount_waiting(focus: Focus, events: &EventCounts) -> Option<RangeInclusive<u64>> {
+    let mut partitions = focus.authoritative_image().partitions_of(focus.topic_id()?);
+    partitions.try_fold(0..=0, |sum, (id, state)| {
+        let waiting = Comparison::default().recount(focus, id, state, events)?.waiting;
+        Some(sum.start() + waiting.start()..=sum.end() + waiting.end())
+    })
+}
+
 impl Comparison {
     /// Compares each surface that shows a lag. A partition is left out while it is not clear where the group stands.
     pub(super) fn lags(&mut self, playback: &Playback, shown: &ShownRun, events: &EventCounts) {

@@ -1,14 +1,15 @@
 //! The facts that sentences are checked against. They come from the trace, the logs and the metadata.
 
+use super::counters::Tally;
 use crate::storm::screen::EventCounts;
 use partitura_engine::apps::application::{ConsumerRole, Destination};
-use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::ops::RangeInclusive;
 
 /// How far back a sentence about a trend may look. The page holds a trend for a while, so that it does not flicker.
 const TREND_US: Micros = 6_000_000;
@@ -22,6 +23,7 @@ pub(super) struct Evidence {
     pub(super) before: Before,
     pub(super) since: Since,
     pub(super) counts: EventCounts,
+    pub(super) tally: Tally,
     /// The lag of each partition at the last moments, the oldest first.
     lags: VecDeque<(Micros, Vec<u64>)>,
     /// When each record was sent that has neither been acknowledged nor failed, by partition.
@@ -56,6 +58,7 @@ pub(super) struct Before {
     pub(super) lags: Vec<u64>,
     pub(super) blocked: BTreeSet<u16>,
     pub(super) was_salted: bool,
+    pub(super) lost: Option<RangeInclusive<u64>>,
     pub(super) without_effect: u64,
     pub(super) refused: u64,
 }
@@ -91,7 +94,8 @@ impl Evidence {
                 .filter(|id| Some(id.topic) == focus.topic_id())
                 .map(|id| id.index)
                 .collect(),
-            was_salted: matches!(focus.key_rule(), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }),
+            lost: self.tally.lost(focus),
+            was_salted: focus.key_rule().has_salt(),
             without_effect: focus.actions_without_effect(),
             refused: focus.refused_requests(),
         };
@@ -103,6 +107,7 @@ impl Evidence {
         self.counts.catch_up(focus);
         for event in focus.trace().since(self.seen) {
             self.seen = event.id;
+            self.tally.add(event, focus);
             self.count_write(event, focus);
             if let NodeId::Consumer(number) = event.node
                 && focus.is_of_group(event)

@@ -2,10 +2,12 @@
 
 use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
 use super::sentence::split_numbers;
+use super::settings;
 use crate::storm::screen::read_backlogs;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
+use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::base::{BrokerId, KeyId, NodeId, PartitionId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::server::broker::Replica;
@@ -25,7 +27,12 @@ pub(super) fn holds(text: &str, evidence: &Evidence, focus: Focus) -> Option<boo
         return Some(of_one(first)? && of_one(second)?);
     }
     let commands = evidence.commands.iter().rev();
-    let verdicts = Vec::from_iter(commands.filter_map(|command| facts.of_command(text, command.split().1)));
+    let verdict = |command| {
+        facts
+            .of_command(text, command)
+            .or_else(|| settings::holds(text, command, evidence, focus))
+    };
+    let verdicts = Vec::from_iter(commands.filter_map(|command| verdict(command.split().1)));
     // It is enough that the headline is true of one command.
     verdicts.into_iter().max()
 }
@@ -94,18 +101,18 @@ impl Facts<'_> {
     /// Returns whether the headline `text` is true, or `None` if it is not about `command`.
     fn of_command(&self, text: &str, command: &Command) -> Option<bool> {
         match command {
-            Command::Distribution(KeyDistribution::Hot { .. }) => self.hot_key(text),
+            Command::Keys(_) => self.new_key(text),
+            Command::Distribution(KeyDistribution::Hot { .. }) | Command::Weights(_) => self.hot_key(text),
             // Going back to plain keys removes the salt, which can make a key hot again.
             Command::Key(KeyRule::Subject) if text == "The salt is gone: records have their plain keys again" => {
                 Some(self.evidence.before.was_salted)
             }
             Command::Key(KeyRule::Subject) => self.hot_key(text),
-            Command::Key(KeyRule::Salt { .. })
-                if let Some(salts) = text.strip_prefix("The salt turns one key into ") =>
-            {
-                Some(salts == self.focus.key_rule().keys_per_subject().to_string())
+            Command::Key(_) if let Some(salts) = text.strip_prefix("The salt turns one key into ") => {
+                let mut rules = self.focus.known_keys().iter().map(|key| self.rule_of(*key));
+                Some(rules.any(|rule| rule.has_salt() && salts == rule.keys_per_subject().to_string()))
             }
-            Command::Key(KeyRule::Salt { only, .. }) => self.salt(text, only.first()),
+            Command::Key(KeyRule::Salt { .. } | KeyRule::PerSubject(_)) => self.salt(text),
             Command::Consumers(count) => self.consumers(text, *count),
             Command::Group { group, consumers } if group == self.focus.group().name() => {
                 self.consumers(text, *consumers)
@@ -126,23 +133,51 @@ impl Facts<'_> {
         }
     }
 
-    /// Splits a headline about `key`, or else about the workload's first key. Its name becomes `KEY`.
-    fn about_key(&self, text: &str, key: Option<&String>) -> Option<(Option<KeyId>, String, Vec<u64>)> {
+    /// Splits a headline about a key of the workload. Its name becomes `KEY`.
+    fn about_key(&self, text: &str) -> Option<(Option<KeyId>, String, Vec<u64>)> {
         let dictionary = self.focus.dictionary();
-        let name = match key {
-            Some(name) => name.clone(),
-            None => dictionary.key_text(*self.focus.keys().first()?).to_string(),
+        let padded = format!("{text} ");
+        let mut found = Vec::new();
+        for key in self.focus.known_keys() {
+            for before in ["key", "spreads", "salts of"] {
+                let named = format!("{before} {} ", dictionary.key_text(*key));
+                if padded.contains(&named) {
+                    found.push((named.len(), *key, padded.replacen(&named, &format!("{before} KEY "), 1)));
+                }
+            }
+        }
+        // One name can be the beginning of another.
+        let (_, key, text) = found.into_iter().max()?;
+        let (words, numbers) = split_numbers(text.trim_end());
+        Some((Some(key), words, numbers))
+    }
+
+    /// Returns whether a headline about a key that the action has added is true, or `None` for any other text.
+    fn new_key(&self, text: &str) -> Option<bool> {
+        let (key, words, numbers) = self.about_key(text)?;
+        let ("The new key KEY goes to P#", &[index]) = (&*words, &numbers[..]) else {
+            return None;
         };
-        let padded = format!("{text} ").replacen(&format!(" {name} "), " KEY ", 1);
-        let (words, numbers) = split_numbers(padded.trim_end());
-        Some((dictionary.find_key(&name), words, numbers))
+        let name = self.focus.dictionary().key_text(key?).to_string();
+        let is_new = !self.evidence.before.setup.topics[self.focus.topic]
+            .workload
+            .keys
+            .contains(&name);
+        let routes = self.evidence.since.sent.keys();
+        let plain = Vec::from_iter(routes.filter(|(subject, _, is_derived)| Some(*subject) == key && !is_derived));
+        Some(is_new && matches!(plain[..], [(_, partition, _)] if u64::from(*partition) == index))
+    }
+
+    /// The rule that the records about `key` have now.
+    fn rule_of(&self, key: KeyId) -> &KeyRule {
+        self.focus.key_rule().of_subject(self.focus.dictionary().key_text(key))
     }
 
     /// Returns whether a headline about a hot key is true, or `None` for any other text.
     fn hot_key(&self, text: &str) -> Option<bool> {
         let Self { evidence, focus } = *self;
-        // `words` has `KEY` in place of the workload's first key, and `#` in place of each of the `numbers`.
-        let (key, words, numbers) = self.about_key(text, None)?;
+        // `words` has `KEY` in place of the key, and `#` in place of each of the `numbers`.
+        let (key, words, numbers) = self.about_key(text)?;
         let sent = &evidence.since.sent;
         // `sent` counts records by subject, partition, and whether their key was derived, for example by a salt.
         let sent_with_plain_key = |index: u64| sent.get(&(key?, index as u16, false)).copied();
@@ -150,9 +185,18 @@ impl Facts<'_> {
         let is_hot_in = |index: u64| 2 * sent_with_plain_key(index).unwrap_or(0) > sent.values().sum();
         match (&*words, &numbers[..]) {
             ("The key KEY now gets # % of the records", &[share]) => {
-                let now = focus.distribution();
-                let is_share = matches!(now, KeyDistribution::Hot { percent } if u64::from(percent) == share);
-                Some(is_share && *focus.key_rule() == KeyRule::Subject)
+                let workload = &focus.topic().workload;
+                let index = focus.keys().iter().position(|other| Some(*other) == key)?;
+                let percent = match workload.distribution {
+                    _ if focus.keys().len() == 1 => 100.0,
+                    KeyDistribution::Hot { percent } if index == 0 => f64::from(percent),
+                    KeyDistribution::Weights => {
+                        let weights = workload.weights.iter().take(focus.keys().len());
+                        100.0 * f64::from(workload.weights[index]) / weights.copied().map(f64::from).sum::<f64>()
+                    }
+                    _ => return Some(false),
+                };
+                Some((percent - share as f64).abs() <= 0.5 && *self.rule_of(key?) == KeyRule::Subject)
             }
             ("The key KEY is hot: most records go to P#", &[index]) => Some(is_hot_in(index)),
             ("P# falls behind, because it gets the hot key KEY", &[index]) => {
@@ -180,15 +224,14 @@ impl Facts<'_> {
         partitions(self.focus).find(|id| u64::from(id.index) == index)
     }
 
-    /// Returns whether a headline about salting is true, or `None` for any other text. The salted key is `only`, or
-    /// else the workload's first key.
-    fn salt(&self, text: &str, only: Option<&String>) -> Option<bool> {
+    /// Returns whether a headline about salting is true, or `None` for any other text.
+    fn salt(&self, text: &str) -> Option<bool> {
         /// A partition can only be said to catch up if its lag was above this.
         const NEGLIGIBLE_LAG: u64 = 5;
         /// A partition with a smaller lag may be said to have caught up. The page's own limit is stricter.
         const CAUGHT_UP_LAG: u64 = 20;
         let evidence = self.evidence;
-        let (key, words, numbers) = self.about_key(text, only)?;
+        let (key, words, numbers) = self.about_key(text)?;
         // The number of partitions that have received the key with a salt.
         let routes = evidence.since.sent.keys();
         let spread = routes
@@ -204,8 +247,25 @@ impl Facts<'_> {
             let lag = evidence.lag(index as u16);
             lag_before(index) > Some(NEGLIGIBLE_LAG) && evidence.recent_lags(index as u16).any(|earlier| earlier > lag)
         };
-        match (&*words, &numbers[..]) {
-            ("The key KEY gets a salt: a random suffix", []) => Some(true),
+        let collide = |salts: u64, index: u64| {
+            let Some(key) = key else { return false };
+            let name = self.focus.dictionary().key_text(key);
+            let count = self.focus.partition_count().into();
+            let hashed = |salt| u64::from(partition_for_key(format!("{name}#{salt}").as_bytes(), count));
+            u64::from(self.rule_of(key).keys_per_subject()) == salts
+                && spread == 1
+                && (0..salts).all(|salt| hashed(salt) == index)
+        };
+        // A second part spreads a key as a salt does.
+        let is_compound = matches!(self.rule_of(key?), KeyRule::Compound { .. });
+        if words.contains("second part") != is_compound {
+            return Some(false);
+        }
+        match (&*words.replace("The second part", "The salt"), &numbers[..]) {
+            ("The key KEY gets a second part", []) => Some(true),
+            ("The key KEY gets a salt: a random suffix", []) => Some(self.rule_of(key?).has_salt()),
+            ("Both salts of KEY hash to P#", &[index]) => Some(collide(2, index)),
+            ("All # salts of KEY hash to P#", &[salts, index]) => Some(collide(salts, index)),
             ("The salt spreads KEY over # partitions", &[count]) => Some(count == spread),
             ("The salt spreads KEY over # partitions, so P# catches up", &[count, index]) => {
                 Some(count == spread && has_shrunk(index))
@@ -262,6 +322,13 @@ impl Facts<'_> {
         let led_before = |index: u64| evidence.before.leaders.get(index as usize) == Some(&Some(broker));
         // A broker takes a controller down with it only in combined mode.
         let has_lost_majority = evidence.before.had_majority && !has_majority(focus) && focus.setup().combined;
+        let (rest, loss) = match rest.split_once(", and ") {
+            Some((election, loss)) if loss.ends_with(" lost") => (election, Some(loss)),
+            _ => (rest, None),
+        };
+        if loss.is_some_and(|loss| !self.has_lost(loss)) {
+            return Some(false);
+        }
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
             ("" | ", so its heartbeats stop", []) => true,
@@ -281,6 +348,14 @@ impl Facts<'_> {
                 led_before(index) && new != Some(broker) && state(index)?.leader == new
             }
             (", so P# has no leader", &[index]) => led_before(index) && state(index)?.leader.is_none(),
+            (", so the ISR of P# is too small for acks=all", &[index]) => {
+                let state = state(index)?;
+                let needed = Setting::MIN_INSYNC_REPLICAS
+                    .read_of(Some(focus.topic.0), focus.setup())
+                    .parse()
+                    .ok()?;
+                state.replicas.contains(&broker) && !state.isr.contains(&broker) && state.isr.len() < needed
+            }
             (", so it is out of the ISR", []) => {
                 partitions(focus).all(|id| !image.partitions[&id].isr.contains(&broker))
             }
@@ -293,6 +368,22 @@ impl Facts<'_> {
             _ => return None,
         };
         Some(is_true && !focus.is_running(broker.into()))
+    }
+
+    /// Whether `loss` has the number of records that were lost since the action, as far as the logs can tell.
+    fn has_lost(&self, loss: &str) -> bool {
+        let (_, numbers) = split_numbers(loss);
+        let said = numbers.first().copied().unwrap_or(0);
+        let Some((before, now)) = self
+            .evidence
+            .before
+            .lost
+            .clone()
+            .zip(self.evidence.tally.lost(self.focus))
+        else {
+            return true;
+        };
+        (now.start().saturating_sub(*before.end())..=now.end().saturating_sub(*before.start())).contains(&said)
     }
 
     /// Returns whether a headline about a restarted broker is true, or `None` for any other text.

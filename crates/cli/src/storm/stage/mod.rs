@@ -1,19 +1,22 @@
-//! Presses the stage's buttons and menu entries, and checks each sentence of its headline and badges.
+//! Presses the stage's buttons and menu entries, and checks each sentence of its headline and badges, and its counters.
 //!
 //! The check reads the words that a user reads, and shares no code with what writes them. `evidence` collects facts from
 //! the trace, the logs and the metadata. `headlines` and `badges` say which of them each sentence needs. A sentence that
 //! they do not know fails, too.
 
 mod badges;
+mod counters;
 mod evidence;
 mod headlines;
 mod random;
 mod sentence;
+mod settings;
 #[cfg(test)]
 mod tests;
 
 pub(super) use random::play;
 
+use super::screen::read_backlogs;
 use evidence::Evidence;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
@@ -22,8 +25,10 @@ use partitura_invariants::Coverage;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 use partitura_run::playback::{IntentOutcome, Playback};
+use partitura_run::stage::StageTab;
 use partitura_run::{ActionOrigin, Run, Side};
 use partitura_scene::shown::ShownRun;
+use partitura_scene::stage::counters;
 use partitura_scene::status_line::StatusLine;
 
 /// How far the run advances at a time. The trace must still have all events of such a step.
@@ -76,8 +81,21 @@ impl Session {
             evidence.before_action(self.playback.run().focus());
         }
 
+        let plan = self.playback.run().plan().clone();
+        let is_control = matches!(intent, Intent::Adjust(_));
         let outcome = self.playback.execute(intent);
         self.finish_seek();
+        if is_control && matches!(outcome, IntentOutcome::Said(_)) {
+            // The control has started a new run, so the evidence starts again, too.
+            let end_us = self.now();
+            self.evidence = Evidence::default();
+            self.go_to(0);
+            self.advance_to(end_us);
+            return Ok(());
+        }
+        if is_control && *self.playback.run().plan() == plan {
+            return self.check();
+        }
         let run = self.playback.run();
         let is_refused = matches!(outcome, IntentOutcome::Refused(_));
         if is_button && (is_refused || run.world().actions_without_effect() > without_effect) {
@@ -165,10 +183,29 @@ impl Session {
         self.coverage.entry("stage: headlines").or_default().applied += 1;
         self.coverage.entry("stage: badges").or_default().applied += line.badges.len() as u64;
 
-        self.check_headline(&line.text)?;
+        // A hold speaks of an event that is about to happen. The storms of `partitura-scene` check that it does.
+        if self.playback.run().hold().is_none() {
+            self.check_headline(&line.text)?;
+        }
         for badge in &line.badges {
             let verdict = badges::holds(&badge.label, &self.evidence, self.playback.run().focus());
             self.judge("badge", &badge.label, verdict)?;
+        }
+        self.check_counters()
+    }
+
+    fn check_counters(&mut self) -> Result<(), String> {
+        let run = self.playback.run();
+        let backlogs = read_backlogs(run.focus(), &self.evidence.counts);
+        for counter in StageTab::ALL.into_iter().flat_map(|tab| counters(run, tab)) {
+            let Some(expected) = counters::expected(&counter, &self.evidence, backlogs.as_ref(), run.focus()) else {
+                continue;
+            };
+            self.coverage.entry("stage: counters").or_default().applied += 1;
+            if !expected.contains(&counter.value) {
+                let (label, value) = (counter.label, counter.value);
+                return Err(self.located(&format!("the counter “{label}” is {value}, expected {expected:?}")));
+            }
         }
         Ok(())
     }

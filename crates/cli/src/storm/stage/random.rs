@@ -1,4 +1,4 @@
-//! A teacher who presses buttons and menu entries at random, in the free mode or after a step of a lesson.
+//! A teacher who presses buttons, controls and menu entries at random, in the free mode or after a step of a lesson.
 
 use super::Session;
 use partitura_engine::base::{Micros, Random};
@@ -7,11 +7,13 @@ use partitura_engine::setup::Setting;
 use partitura_invariants::Coverage;
 use partitura_lesson::{BUILT_IN, Scenario, link_to_current};
 use partitura_run::Run;
-use partitura_run::free_mode::FREE_MODE;
+use partitura_run::free_mode::{FREE_MODE, LOADED_CLUSTER};
 use partitura_run::intent::Intent;
 use partitura_run::live_change::live_commands;
 use partitura_run::preset::Preset;
+use partitura_run::stage::StageTab;
 use partitura_scene::menu::{MenuAction, menu_of, more};
+use partitura_scene::stage::{Control, Widget, controls};
 use partitura_scene::target::Target;
 
 const PRESSES: usize = 8;
@@ -23,6 +25,7 @@ const READY_US: Micros = 4_000_000;
 /// Plays the session of a seed. Returns what was checked, or the first false sentence with its link.
 pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
     let mut random = Random::named(seed, "stage");
+    let mut of_controls = Random::named(seed, "controls");
     let mut session = open(&mut random)?;
     for _ in 0..PRESSES {
         let run = session.playback.run();
@@ -31,6 +34,19 @@ pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
             intents = menu_entries(run, &session.shown().view);
         }
         session.press(pick(&mut random, &intents).clone())?;
+        // Between the buttons come up to three controls, which have a generator of their own.
+        for _ in 0..of_controls.below(4) {
+            session.watch(*pick(&mut of_controls, &GAPS_US))?;
+            session
+                .playback
+                .execute(Intent::OpenTab(*pick(&mut of_controls, &StageTab::ALL)));
+            let all = controls(&session.playback, &session.shown());
+            if !all.is_empty()
+                && let Some(intent) = operate(pick(&mut of_controls, &all), &mut of_controls)
+            {
+                session.press(intent)?;
+            }
+        }
         session.watch(*pick(&mut random, &GAPS_US))?;
     }
     Ok(session.coverage)
@@ -44,7 +60,7 @@ fn open(random: &mut Random) -> Result<Session, String> {
     let (id, _) = pick(random, &BUILT_IN);
     let lesson = Scenario::built_in(id).expect("invariant scenario-is-valid");
     if lesson.steps.is_empty() || random.below(2) == 0 {
-        return Session::open(FREE_MODE, READY_US);
+        return Session::open([FREE_MODE, LOADED_CLUSTER][id.len() % 2], READY_US);
     }
     let step = random.below(lesson.steps.len() as u32) as usize;
     let link = format!("{};step={}", link_to_current(id), step + 1);
@@ -54,6 +70,23 @@ fn open(random: &mut Random) -> Result<Session, String> {
 fn buttons(run: &Run) -> Vec<Intent> {
     let offered = Preset::ALL.into_iter().filter(|preset| preset.is_offered(run));
     offered.map(Intent::Try).collect()
+}
+
+/// Returns the intent of a random use of a control; `None` if that does not act on the run.
+fn operate(control: &Control, random: &mut Random) -> Option<Intent> {
+    const NAMES: [&str; 6] = ["clicks", "nike-lebron", "P1", "a,b:c=d", "pill", "Zoë 7"];
+    let intent = match control.widget.clone() {
+        Widget::Button(intent) | Widget::Switch { toggle: intent, .. } => intent,
+        Widget::Choice(options) => Some(pick(random, &options).2.clone()),
+        Widget::Stepper { less, more, set, .. } => match set.filter(|_| random.below(2) == 0) {
+            Some(set) => Some(set(format!("{} ms", random.below(8_000)))),
+            None => pick(random, &[less, more]).clone(),
+        },
+        Widget::Slider { max, set, .. } => Some(set(random.below(max + 1))),
+        Widget::Name { set, .. } => Some(set((*pick(random, &NAMES)).to_owned())),
+        Widget::Menu(_) => None,
+    };
+    intent.filter(|intent| !matches!(intent, Intent::CompareFixes(_)))
 }
 
 /// Returns the enabled entries that act on the run, from the context menus of the views *Flow* and *Brokers* and their

@@ -5,14 +5,14 @@ use partitura_engine::base::{BrokerId, Micros, SECOND};
 use partitura_engine::observe::LagTrend;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
-use partitura_run::free_mode::FREE_MODE;
+use partitura_run::free_mode::LOADED_CLUSTER;
 use partitura_run::intent::Intent;
 use partitura_run::preset::Preset::{self, *};
 use rayon::prelude::*;
 
 /// Presses buttons in the free mode, each followed by its number of seconds.
 fn after(presses: &[(Preset, u64)]) -> Session {
-    let mut session = Session::open(FREE_MODE, 5 * SECOND).unwrap();
+    let mut session = Session::open(LOADED_CLUSTER, 5 * SECOND).unwrap();
     for (preset, seconds) in presses {
         assert!(preset.is_offered(session.playback.run()), "{preset:?}");
         session.press(Intent::Try(*preset)).unwrap();
@@ -44,7 +44,7 @@ fn play_pair(first: Preset, second: Preset, gap_us: Micros) -> Result<bool, Stri
         [prelude(Redrive), &[(FixBug, 1)], own].concat(),
     ];
     for presses in preludes {
-        let mut session = Session::open(FREE_MODE, 5 * SECOND)?;
+        let mut session = Session::open(LOADED_CLUSTER, 5 * SECOND)?;
         for (preset, seconds) in presses {
             if preset.is_offered(session.playback.run()) {
                 session.press(Intent::Try(preset))?;
@@ -146,7 +146,7 @@ fn a_lag_that_has_not_fallen_since_the_salt_has_not_caught_up() {
 #[test]
 fn writes_to_a_deposed_leader_do_not_wait_for_a_controller() {
     // A heartbeat that the cut has delayed unfences broker 1 after its pause.
-    let link = format!("{FREE_MODE};@4.2=cut:b1:b2;@19.2=heal;@19.2=pause:b1");
+    let link = format!("{LOADED_CLUSTER};@4.2=cut:b1:b2;@19.2=heal;@19.2=pause:b1");
     let mut session = Session::open(&link, 19_200_000).unwrap();
     session.watch(SECOND).unwrap();
     assert_eq!(session.line().text, "Broker 1 is paused, so its heartbeats stop");
@@ -199,7 +199,7 @@ fn an_action_that_holds_the_script_can_be_redundant() {
 #[test]
 fn a_lag_that_the_group_has_skipped_after_retention_has_not_caught_up() {
     let link = format!(
-        "{FREE_MODE};retention.ms=4000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000;\
+        "{LOADED_CLUSTER};retention.ms=4000;log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000;\
         segment.ms=1000;max.poll.records=10;max.partition.fetch.bytes=2000;\
         @5=rate:300;@5=keys:hot:80;@12=key:salt:6:anna"
     );
@@ -249,7 +249,7 @@ fn an_old_link_gets_the_headline_of_its_arguments() {
         ),
     ];
     for (actions, right, wrong) in cases {
-        let session = Session::open(&format!("{FREE_MODE};{actions}"), 20 * SECOND).unwrap();
+        let session = Session::open(&format!("{LOADED_CLUSTER};{actions}"), 20 * SECOND).unwrap();
         assert_eq!(session.line().text, right);
         assert_eq!(session.check_headline(right), Ok(()));
         assert!(session.check_headline(wrong).is_err(), "{wrong}");
@@ -272,10 +272,7 @@ fn a_failure_policy_acts_from_now_on_in_a_lesson_too() {
     session
         .press(Intent::Set(Setting::FAILURE_POLICY, "skip".to_owned()))
         .unwrap();
-    assert_eq!(
-        session.line().text,
-        "You redeployed the consumers with error handling: skip"
-    );
+    assert_eq!(session.line().text, "From now on, a record that fails is skipped");
 }
 
 #[test]
@@ -312,7 +309,10 @@ fn a_badge_is_true_of_the_very_partition_that_it_names() {
             19,
         ),
         // Some producers wait for the broker that is cut off. The others write to its successor.
-        (format!("{FREE_MODE};@4=cut:b1:all;@19=rate:220;@19.1=keys:hot:80"), 20),
+        (
+            format!("{LOADED_CLUSTER};@4=cut:b1:all;@19=rate:220;@19.1=keys:hot:80"),
+            20,
+        ),
     ];
     for (link, second) in cases {
         let mut session = Session::open(&link, second * SECOND).unwrap();
@@ -353,7 +353,7 @@ fn a_former_owner_does_not_make_a_partition_fall_behind() {
 fn a_majority_can_return_while_a_broker_stays_down() {
     // The rolling restart has stopped another broker, and starts it again.
     let actions = "@6=rolling-restart;@12=power-cut:b2;@18=start:b2;@25.2=power-cut:b1;@27.2=lose-disk:b1";
-    let mut session = Session::open(&format!("{FREE_MODE};{actions}"), 27_200_000).unwrap();
+    let mut session = Session::open(&format!("{LOADED_CLUSTER};{actions}"), 27_200_000).unwrap();
     assert!(
         session.line().text.ends_with("have no majority"),
         "{:?}",
