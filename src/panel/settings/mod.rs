@@ -21,6 +21,7 @@ use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::live_change::ChangeEffect;
 use partitura_run::plan::SEED;
+use partitura_run::stage::StageTab;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
@@ -139,8 +140,8 @@ struct SettingsListProps {
     pub on_intent: Callback<Intent>,
 }
 
-/// Lists the settings: the results of a search, those of a challenge's design, or else the sections for the open view
-/// and a collapsed list of all others.
+/// Lists the settings: the results of a search, those of a challenge's design, or else those of the stage and the open
+/// view, and a collapsed list of all others.
 #[partitura_component::component]
 fn SettingsList(props: &SettingsListProps) -> Html {
     let shows_all = use_state(|| false);
@@ -229,13 +230,15 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             } else {
                 <div class="setting-groups">
                     { lesson::section(&props.lesson, &any_row, &props.on_variant, &props.on_intent) }
-                    { for sections::of(props.view_id).map(|section| group(props, section, &row)) }
+                    { for StageTab::ALL.map(|tab| of_stage(props, tab, &row)) }
+                    { for sections::own(props.view_id).iter().map(|section| group(props, *section, &row)) }
                     <div class="setting-group" key="others">
                         <details open={*shows_all} ontoggle={on_toggle}>
                             <summary data-testid="all-settings">
                                 { icon_svg(Icon::Chevron) }{ "All other settings" }
                             </summary>
                             if *shows_all {
+                                <>{ for sections::ALWAYS.map(|section| group(props, section, &row)) }</>
                                 { for others.map(|(title, rest)| html! {
                                     <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
                                 }) }
@@ -243,6 +246,30 @@ fn SettingsList(props: &SettingsListProps) -> Html {
                         </details>
                     </div>
                 </div>
+            }
+        </div>
+    }
+}
+
+/// Renders the settings of a tab of the stage, without those that the lesson lists.
+fn of_stage(props: &SettingsListProps, tab: StageTab, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+    let is_new = |setting: &&'static Setting| !props.lesson.shown.contains(setting);
+    let rows = Vec::from_iter(sections::of_stage(tab).iter().copied().filter(is_new));
+    let has_weights = props
+        .values
+        .now
+        .get(Setting::KEYS.name)
+        .is_some_and(|keys| keys == "weights");
+    // In a comparison, this gives both runs the keys of one side.
+    let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
+    html! {
+        <div class="setting-group" key={tab.id()} hidden={rows.is_empty() && tab != StageTab::Keys}>
+            <h3>{ tab.title() }</h3>
+            <>{ for rows.into_iter().map(row) }</>
+            if tab == StageTab::Keys {
+                if is_new(&Setting::OWN_KEYS) { { own_keys(props) } }
+                if has_weights && is_new(&Setting::OWN_WEIGHTS) { { row(Setting::OWN_WEIGHTS) } }
+                { sides(difference(props, Setting::OWN_KEYS.name), &on_alike) }
             }
         </div>
     }
@@ -261,7 +288,7 @@ fn group(props: &SettingsListProps, section: PanelSection, row: &dyn Fn(&'static
         <div class="setting-group" key={section.name()}>
             <h3>{ section.name() }</h3>
             { for rows.map(row) }
-            { below(props, extra, row) }
+            { below(props, extra) }
         </div>
     }
 }
@@ -298,26 +325,10 @@ fn OpenBoardButton() -> Html {
 }
 
 /// Renders what a section has below its rows, such as a form or a button.
-fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+fn below(props: &SettingsListProps, below: Below) -> Html {
     let now = |setting: &Setting| props.values.now.get(setting.name).map_or("", |value| value.as_str());
     match below {
         Below::Nothing => Html::default(),
-        Below::OwnKeys => {
-            // The lesson's own section, further up, shows these settings already.
-            let is_listed_by_lesson = |setting| props.lesson.shown.contains(&setting);
-            let has_weights = now(Setting::KEYS) == "weights" && !is_listed_by_lesson(Setting::OWN_WEIGHTS);
-            let weights = has_weights.then_some(Setting::OWN_WEIGHTS);
-            // In a comparison, `sides` shows both values of a setting that differs, and `on_alike` gives one of them to
-            // both runs.
-            let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
-            html! {
-                <>
-                    if !is_listed_by_lesson(Setting::OWN_KEYS) { { own_keys(props) } }
-                    { for weights.map(row) }
-                    { sides(difference(props, Setting::OWN_KEYS.name), &on_alike) }
-                </>
-            }
-        }
         Below::SendForm => {
             // The form can predict the partition only if the producer hashes keys as Kafka's Java client does.
             let hashes =

@@ -1,7 +1,9 @@
-//! The order and grouping of settings in the panel. Settings of the current view come first.
+//! The order and grouping of settings in the panel. Those of the stage come first, then those of the current view.
+//! All others are folded.
 
 use partitura_engine::setup::{Area, PanelSection, Setting};
 use partitura_lesson::ViewId;
+use partitura_run::stage::StageTab;
 
 /// Extra content of a section.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -10,8 +12,6 @@ pub enum Below {
     Nothing,
     /// The buttons that add and remove a topic.
     Topics,
-    /// The field for the user's own keys.
-    OwnKeys,
     /// The form that sends one record.
     SendForm,
     /// The seed, which is not in the settings catalogue.
@@ -24,7 +24,6 @@ impl Below {
     pub fn for_section(section: PanelSection) -> Self {
         match section {
             PanelSection::Cluster => Self::Topics,
-            PanelSection::Traffic => Self::OwnKeys,
             PanelSection::SingleRecord => Self::SendForm,
             PanelSection::Seed => Self::Seed,
             _ => Self::Nothing,
@@ -32,8 +31,8 @@ impl Below {
     }
 }
 
-/// The sections that every view shows.
-const ALWAYS: [PanelSection; 9] = [
+/// The sections that every view has, folded.
+pub const ALWAYS: [PanelSection; 9] = [
     PanelSection::Cluster,
     PanelSection::Traffic,
     PanelSection::SingleRecord,
@@ -62,15 +61,40 @@ const AREAS: [(Area, &str); 13] = [
     (Area::Run, "Run"),
 ];
 
+/// The settings that the controls of a tab of the stage change.
+pub fn of_stage(tab: StageTab) -> &'static [&'static Setting] {
+    match tab {
+        StageTab::Keys => &[
+            Setting::RATE,
+            Setting::KEYS,
+            Setting::KEY,
+            Setting::PARTITIONS,
+            Setting::CONSUMERS,
+            Setting::PROCESSING_MS,
+        ],
+        StageTab::Failover => &[
+            Setting::ACKS,
+            Setting::MIN_INSYNC_REPLICAS,
+            Setting::REPLICATION_FACTOR,
+            Setting::UNCLEAN_LEADER_ELECTION_ENABLE,
+        ],
+        StageTab::Retries => &[Setting::FAILURE_POLICY, Setting::RETRY_DELAYS_MS, Setting::DOWNSTREAM],
+    }
+}
+
+fn is_of_stage(setting: &Setting) -> bool {
+    StageTab::ALL.into_iter().any(|tab| of_stage(tab).contains(&setting))
+}
+
 /// The sections of a view: its own ones, then the common ones.
-pub fn of(view_id: ViewId) -> impl Iterator<Item = PanelSection> {
+fn of(view_id: ViewId) -> impl Iterator<Item = PanelSection> {
     own(view_id).iter().copied().chain(ALWAYS)
 }
 
 /// The settings of a section in a view. A setting appears only in the first section that lists it.
 pub fn rows(section: PanelSection, view_id: ViewId) -> impl Iterator<Item = &'static Setting> {
     let settings = section.settings().into_iter();
-    settings.filter(move |setting| first_section(setting, view_id) == Some(section))
+    settings.filter(move |setting| !is_of_stage(setting) && first_section(setting, view_id) == Some(section))
 }
 
 fn first_section(setting: &Setting, view_id: ViewId) -> Option<PanelSection> {
@@ -81,7 +105,7 @@ fn first_section(setting: &Setting, view_id: ViewId) -> Option<PanelSection> {
 pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'static Setting>)> {
     let is_left = move |setting: &&Setting| {
         let has_a_form = [Setting::OWN_KEYS, Setting::OWN_WEIGHTS].contains(setting);
-        !has_a_form && first_section(setting, view_id).is_none()
+        !has_a_form && !is_of_stage(setting) && first_section(setting, view_id).is_none()
     };
     AREAS.iter().filter_map(move |(area, title)| {
         let rest: Vec<_> = Setting::all().filter(|s| s.area == *area).filter(is_left).collect();
@@ -90,7 +114,7 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
 }
 
 /// Returns the sections of the settings panel that a view has in addition to the common ones.
-fn own(view_id: ViewId) -> &'static [PanelSection] {
+pub fn own(view_id: ViewId) -> &'static [PanelSection] {
     use PanelSection as Section;
     match view_id {
         // A run offers each of these views only if it has the systems that the view shows.
@@ -116,6 +140,7 @@ mod tests {
         for view_id in ViewId::ALL {
             let mut names: Vec<&str> = of(view_id).flat_map(|s| rows(s, view_id)).map(|s| s.name).collect();
             names.extend(others(view_id).flat_map(|(_, rest)| rest).map(|s| s.name));
+            names.extend(StageTab::ALL.into_iter().flat_map(of_stage).map(|s| s.name));
             names.extend([Setting::OWN_KEYS.name, Setting::OWN_WEIGHTS.name]);
             names.sort_unstable();
             let mut all: Vec<&str> = Setting::all().map(|s| s.name).collect();
@@ -133,10 +158,8 @@ mod tests {
     }
 
     #[test]
-    fn the_settings_of_the_current_view_come_first() {
-        let first = |view_id| of(view_id).flat_map(move |s| rows(s, view_id)).next().map(|s| s.name);
-        assert_eq!(first(ViewId::Brokers), Some("brokers"));
-        assert_eq!(first(ViewId::System), Some("brokers"));
-        assert_eq!(first(ViewId::Groups), Some("consumers"));
+    fn a_setting_that_a_view_is_about_is_in_its_own_section() {
+        let has_commits = |section| rows(section, ViewId::Groups).any(|s| s.name == "auto.commit.interval.ms");
+        assert!(has_commits(PanelSection::Commits) && !ALWAYS.into_iter().any(has_commits));
     }
 }
