@@ -45,7 +45,7 @@ jobs:
         with:
           path: .tools
           key: tools-${{ runner.os }}-${{ matrix.command }}-${{ hashFiles('crates/xtask/src/tools/mod.rs') }}
-      # The runner has Node.js, Chrome, Java, Maven, Python and Go.
+      - uses: ./.github/actions/languages
       - run: cargo xtask ${{ matrix.command }}
 
   platforms:

@@ -26,6 +26,7 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
+      - uses: ./.github/actions/languages
       # Each summary in its output has the commands that replay the failed tests.
       - run: PARTITURA_BROWSER_SWEEPS=all INCIDENTS=300 PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
 
@@ -71,6 +72,7 @@ jobs:
           persist-credentials: false
       - name: Install Rust
         run: *install-rust
+      - uses: ./.github/actions/languages
       - name: Play the lessons on real Kafka
         run: cargo xtask test kafka
       - name: Play new variations on real Kafka

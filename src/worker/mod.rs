@@ -73,7 +73,9 @@ impl JobWorker {
         let (sender, mut messages) = unbounded();
         let bridge = JobActor::spawner()
             .callback(move |message| _ = sender.send_now(message))
-            .spawn_with_loader(&loader);
+            .with_loader(true)
+            .as_module(false)
+            .spawn(&loader);
         // The worker must report that it has started before the time limit.
         match select(messages.next(), TimeoutFuture::new(START_LIMIT_MS)).await {
             Either::Left((Some(WorkerMessage::Started), _)) => Ok(Self { bridge, messages }),

@@ -12,7 +12,7 @@ ROOT = HERE.parent.parent
 EXAMPLES = ROOT / "examples"
 TARGET = ROOT / "target" / "clients"
 JAVA = ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-PACKAGES = {"javac": "a JDK, version 17 or later", "mvn": "Apache Maven"}
+PACKAGES = {"javac": "a JDK, version 25", "mvn": "Apache Maven"}
 
 
 def call(*words, folder=ROOT):

@@ -141,7 +141,7 @@ pub fn read_action(text: &str, world: &World) -> Result<Command, String> {
 }
 
 fn write_frame(value: &impl Serialize, bytes: &mut Vec<u8>) {
-    let frame = postcard::to_allocvec(value).expect("invariant a-journal-has-only-plain-data");
+    let frame = postcard::to_vec(value).expect("invariant a-journal-has-only-plain-data");
     bytes.extend((frame.len() as u32).to_le_bytes());
     bytes.extend(frame);
 }

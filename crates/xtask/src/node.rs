@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The folder of the browser tests.
 pub(crate) const FOLDER: &str = "tests/browser";
-const MIN_MAJOR_VERSION: u32 = 20;
+const MIN_MAJOR_VERSION: u32 = 26;
 
 /// Checks the version of Node.js, and installs the packages of the lock file if they are missing or outdated.
 pub(crate) fn ensure() -> Outcome {

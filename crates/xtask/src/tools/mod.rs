@@ -34,7 +34,7 @@ pub(crate) struct Tool {
 pub(crate) const TRUNK: Tool = Tool {
     program: "trunk",
     package: "trunk",
-    version: "0.21.14", // 0.22 needs a newer Rust to compile than this project does
+    version: "0.21.14", // the latest that conda-forge has ready-made
     newer_series: Some("0.22."),
     archives: archives::TRUNK,
     build_time: "about three minutes",

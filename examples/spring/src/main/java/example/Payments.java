@@ -1,16 +1,16 @@
 package example;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.annotation.BackOff;
 import org.springframework.kafka.annotation.DltHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
-import org.springframework.retry.annotation.Backoff;
 import org.springframework.stereotype.Component;
 
 /** Reads the orders. One that fails waits in `orders-retry`, so that it holds up no other, and ends in `orders-dlt`. */
 @Component
 class Payments {
-    @RetryableTopic(attempts = "2", backoff = @Backoff(1000))
+    @RetryableTopic(attempts = "2", backOff = @BackOff(1000))
     @KafkaListener(topics = "orders", groupId = "payments")
     void pay(ConsumerRecord<String, String> record) {
         String order = record.value();
