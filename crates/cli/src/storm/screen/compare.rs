@@ -225,14 +225,7 @@ impl Comparison {
 
         // The balance has each acknowledged record. One without an acknowledgement may be stored, too.
         let writes = focus.writes();
-        let name = &focus.topic().name;
-        let has_other_writers = focus.setup().systems.service_topic == *name
-            || focus
-                .setup()
-                .groups
-                .iter()
-                .any(|group| group.application.written_topics().any(|topic| topic == name));
-        if !has_other_writers {
+        if !logs::has_other_writers(*focus) {
             self.within("balance: sum", balance.total(), writes.acknowledged..=writes.sent);
         }
     }

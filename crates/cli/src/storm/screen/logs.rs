@@ -27,6 +27,13 @@ pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTree
         .collect()
 }
 
+/// Whether a service or an application writes to the shown topic, beside its own producers.
+pub(in crate::storm) fn has_other_writers(focus: Focus) -> bool {
+    let (setup, name) = (focus.setup(), &focus.topic().name);
+    let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+    setup.systems.service_topic == *name || written.any(|topic| topic == name)
+}
+
 /// Reads the backlog in the topic of `role`. Returns `None` while a partition has no settled leader, or while it is not
 /// clear where the group continues.
 fn read_topic(focus: Focus, role: ConsumerRole, events: &EventCounts) -> Option<TopicBacklog> {

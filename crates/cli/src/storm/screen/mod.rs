@@ -16,7 +16,7 @@ use super::stage;
 use compare::Comparison;
 pub(super) use events::EventCounts;
 pub(super) use lags::recount_waiting;
-pub(super) use logs::{TopicBacklog, read as read_backlogs};
+pub(super) use logs::{TopicBacklog, has_other_writers, read as read_backlogs};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_invariants::storm::{REMOVALS_TOPIC, StormOutcome};

@@ -1,7 +1,7 @@
 //! Recounts the counters of all tabs, from the trace and the logs.
 
 use super::evidence::{Evidence, partitions};
-use crate::storm::screen::{TopicBacklog, recount_waiting};
+use crate::storm::screen::{TopicBacklog, has_other_writers, recount_waiting};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{KeyId, NodeId, PartitionId, RecordId};
 use partitura_engine::sim::Focus;
@@ -63,6 +63,10 @@ impl Tally {
 
     /// Counts the acknowledged records that no leader has. `None` while a log cannot tell.
     pub(super) fn lost(&self, focus: Focus) -> Option<RangeInclusive<u64>> {
+        // A broker that starts again still looks like the leader that it was, but serves nobody.
+        if focus.view().brokers.iter().any(|broker| broker.is_starting) {
+            return None;
+        }
         let mut stored = BTreeSet::new();
         for id in partitions(focus) {
             let state = focus.authoritative_image().partitions.get(&id)?;
@@ -76,7 +80,14 @@ impl Tally {
             stored.extend(records.map(|(_, record)| record.id()));
         }
         let missing = self.acknowledged.iter().filter(|(id, _)| !stored.contains(id));
-        Some(missing.clone().filter(|(_, is_confirmed)| *is_confirmed).count() as u64..=missing.count() as u64)
+        let confirmed = missing.clone().filter(|(_, is_confirmed)| *is_confirmed);
+        // The tally does not have the records of other writers.
+        let most = if has_other_writers(focus) {
+            u64::MAX
+        } else {
+            missing.count() as u64
+        };
+        Some(confirmed.count() as u64..=most)
     }
 }
 

@@ -192,7 +192,13 @@ impl Evidence {
         // Track who reads each partition, and which failed records the group has not got past.
         match event.fact {
             Fact::PositionSet { partition, .. } => _ = self.readers.insert(partition, event.node),
-            Fact::AttemptFailed { partition, offset, .. } => _ = self.unfinished.insert((partition, offset)),
+            Fact::AttemptFailed { partition, offset, .. }
+            | Fact::ForwardFailed {
+                partition,
+                offset,
+                is_resent: false,
+                ..
+            } => _ = self.unfinished.insert((partition, offset)),
             Fact::RecordProcessed { partition, offset, .. }
             | Fact::RecordSkipped { partition, offset, .. }
             | Fact::RecordSentOn { partition, offset, .. } => _ = self.unfinished.remove(&(partition, offset)),

@@ -183,10 +183,7 @@ impl Session {
         self.coverage.entry("stage: headlines").or_default().applied += 1;
         self.coverage.entry("stage: badges").or_default().applied += line.badges.len() as u64;
 
-        // A hold speaks of an event that is about to happen. The storms of `partitura-scene` check that it does.
-        if self.playback.run().hold().is_none() {
-            self.check_headline(&line.text)?;
-        }
+        self.check_headline(&line.text)?;
         for badge in &line.badges {
             let verdict = badges::holds(&badge.label, &self.evidence, self.playback.run().focus());
             self.judge("badge", &badge.label, verdict)?;
@@ -206,6 +203,21 @@ impl Session {
                 let (label, value) = (counter.label, counter.value);
                 return Err(self.located(&format!("the counter “{label}” is {value}, expected {expected:?}")));
             }
+        }
+        Ok(())
+    }
+
+    /// Checks that the link of this moment has all that the user has done.
+    fn check_link(&self) -> Result<(), String> {
+        let fragment = self
+            .playback
+            .link()
+            .to_fragment()
+            .map_err(|_| self.located("the link is too long"))?;
+        let (link, problems) = Link::parse(&fragment);
+        let (own, linked) = (self.playback.run().plan(), link.plan(link.lesson()));
+        if !problems.is_empty() || (&own.actions, &own.settings) != (&linked.actions, &linked.settings) {
+            return Err(self.located(&format!("the link opens another run ({problems:?})")));
         }
         Ok(())
     }

@@ -49,6 +49,7 @@ pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
         }
         session.watch(*pick(&mut random, &GAPS_US))?;
     }
+    session.check_link()?;
     Ok(session.coverage)
 }
 

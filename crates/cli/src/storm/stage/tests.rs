@@ -404,6 +404,8 @@ fn sessions_that_once_failed_pass() {
         27_080_076, // After a long outage, the last stuck write is acknowledged together with fresh ones.
         27_081_217, // A retry topic loses its last replica, but keeps its consumer.
         27_081_808, // The same during an upgrade, with a broker that is cut off.
+        1_593,      // A dead letter cannot be written, so its record is tried again.
+        1_708,      // The name of the salted key has a comma.
     ];
     for seed in seeds {
         assert_eq!(play(seed).err(), None, "seed {seed}");
