@@ -15,7 +15,7 @@ use partitura_run::stage::{Fix, FixOutcome, FixTable};
 use partitura_scene::stage::fixes_as_text;
 use yew::prelude::*;
 
-/// In a narrower window, the table covers the picture, so it folds when a row is played.
+/// In a narrower window and on a slide, the table covers the picture, so it folds when a row is played.
 const BESIDE_PX: f64 = 760.0;
 
 #[partitura_component::component]
@@ -47,7 +47,7 @@ pub fn FixesTable() -> Html {
         let (set_played, is_folded) = (played.setter(), is_folded.setter());
         let play = context.callback(move |context, _| {
             set_played.set(Some(fix));
-            is_folded.set(is_narrower(BESIDE_PX));
+            is_folded.set(is_narrower(BESIDE_PX) || context.read().layout.is_presenting);
             context.execute(Intent::PlayFix(fix));
         });
         let name = button("link", "")

@@ -1,7 +1,7 @@
 //! The buttons of the free mode. Each is a few actions on the running system, so they add up, and a link can hold them.
 
 use crate::busiest_key::busiest_key;
-use crate::stage::{RecordKind, StageTab, commands_for, send};
+use crate::stage::{Effect, KeyChange, KeyLoad, RecordKind, StageChange, StageTab, commands_for, send};
 use crate::{Action, ActionOrigin, Plan, Run};
 use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
@@ -213,9 +213,21 @@ fn make_hot(run: &Run) -> Result<PresetActions, String> {
 }
 
 fn salt(run: &Run) -> Result<PresetActions, String> {
+    const SALTS: u32 = 6;
     let (key, _) = busiest_key(run.focus()).ok_or("This topic has no keys.")?;
     let key = run.world().dictionary().key_text(key);
-    let commands = changes(run, &[(Setting::KEY, &format!("salt:6:{key}"))])?;
+    let index = KeyLoad::new(run.focus()).and_then(|load| load.named.iter().position(|named| *named.name == **key));
+    let commands = match index {
+        // The other keys keep their rules.
+        Some(index) if matches!(run.focus().key_rule(), KeyRule::PerSubject(_)) => {
+            match StageChange::Key(index, KeyChange::Salts(SALTS)).effect(run)? {
+                Effect::Live(commands) => commands,
+                Effect::NewRun(_) => Vec::new(),
+            }
+        }
+        // With a line end, a comma is part of the name.
+        _ => changes(run, &[(Setting::KEY, &format!("salt:{SALTS}:{key}\n"))])?,
+    };
     if commands.is_empty() {
         return Err(format!("The key {key} is already salted."));
     }

@@ -76,9 +76,10 @@ impl Playback {
     pub(super) fn renew_holds(&mut self) {
         let salt = self.run().projections().milestones.of_salt().first();
         let is_salting = self.is_playing() && salt.is_some_and(|salt| salt.at_us == self.now());
-        // A step, or a link, can lead straight into a hold.
-        let is_stopped_stage = self.mode.is_stage() && !self.is_playing();
-        if self.seek.is_none() && (is_salting || self.run().hold().is_some() || is_stopped_stage) {
+        // A step, or a link to the stage, can lead straight into a hold.
+        let is_linked = self.seek.is_none() && std::mem::take(&mut self.stage.is_linked);
+        let may_be_held = is_linked || self.reached_milestone().is_some();
+        if self.seek.is_none() && (is_salting || self.run().hold().is_some() || may_be_held) {
             self.play_ahead(&mut || true);
         }
     }

@@ -17,6 +17,8 @@ pub(super) struct StageState {
     pub(super) key: usize,
     /// The moment from which the open table compares the fixes.
     pub(super) fixes_us: Option<Micros>,
+    /// Whether a link has opened the stage, and the run has yet to arrive at its moment.
+    pub(super) is_linked: bool,
     /// The milestone that the last step has led to.
     stop: Option<MilestoneStop>,
 }
@@ -66,7 +68,9 @@ impl Playback {
     pub fn open_stage(&mut self, link: StageLink) {
         self.stage.tab = Some(link.tab);
         self.stage.fixes_us = link.fixes_us;
+        self.stage.is_linked = true;
         self.enter_stage();
+        self.renew_holds();
     }
 
     /// Makes a change of a control. The run plays on, so that the change shows, unless a record is sent to be stepped through.

@@ -173,6 +173,27 @@ fn a_drag_is_one_step_of_undo() {
 }
 
 #[test]
+fn five_minutes_with_a_change_every_four_seconds_fit_in_a_link() {
+    let mut stage = Stage::open(FREE_MODE);
+    for round in 0..25 {
+        let key = round as usize % 4;
+        for rate in [4, 7, 2] {
+            stage.adjust(StageChange::Key(key, KeyChange::Rate(rate + round % 5)));
+        }
+        stage.play(4);
+        stage.adjust(StageChange::Key(key, KeyChange::Salts(2 + round % 7)));
+        stage.play(4);
+        stage.adjust(StageChange::Send(RecordKind::Good));
+        stage.play(4);
+    }
+    stage.playback.execute(Intent::TogglePlay);
+
+    let reopened = Stage::open(&stage.link());
+    let digest = |stage: &Stage| stage.playback.run().world().trace().digest();
+    assert_eq!(digest(&reopened), digest(&stage));
+}
+
+#[test]
 fn fewer_partitions_or_another_name_start_a_new_run_with_the_same_rates_and_undo_brings_the_old_one_back() {
     let mut stage = Stage::open(FREE_MODE);
     stage.adjust(StageChange::Key(0, KeyChange::Rate(20)));

@@ -571,14 +571,7 @@ mod sweep {
                         About::Record { id, .. } => all.of_record(id),
                     };
                     // The run notes the hash of a record only when that is stored, which can take long.
-                    let is_sent = |id| {
-                        run.projections()
-                            .traffic
-                            .named
-                            .all()
-                            .iter()
-                            .any(|record| record.id == id)
-                    };
+                    let is_sent = |(subject, sequence)| run.focus().writes().about(subject).sent >= u64::from(sequence);
                     let is_hashed = matches!(last.kind, MilestoneKind::Hashed | MilestoneKind::Partitioned)
                         && matches!(last.about, About::Record { id, .. } if happened.is_empty() && is_sent(id));
                     seen.push((last, happened.contains(&last) || is_hashed));

@@ -55,10 +55,13 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
             let retries = focus.retries();
             // A record that is retried in place waits in its own partition.
             let in_place = run.blockages(&focus.view()).into_iter();
-            let in_place = in_place.filter(|blockage| Some(blockage.record.partition.topic) == focus.topic_id());
+            let mut in_place = Vec::from_iter(in_place.map(|one| (one.record.partition, one.record.offset)));
+            in_place.retain(|(partition, _)| Some(partition.topic) == focus.topic_id());
+            // A former owner of the partition may still try the same record.
+            in_place.dedup();
             vec![
                 plain("processed", "processed", read(Metric::PROCESSED)),
-                plain("in-retry", "in retry", retries.in_retry() + in_place.count() as u64),
+                plain("in-retry", "in retry", retries.in_retry() + in_place.len() as u64),
                 harm("dead", "dead", retries.dead),
                 out_of_order(),
             ]

@@ -87,7 +87,10 @@ fn record_names(sheet: &Sheet, flow: &Flow) -> Names {
             .filter(|record| record.handled.is_none() || record.sent_us >= since_us)
             .filter(|record| !is_skipped(flow, record) && names.iter().all(|(id, _)| *id != record.id))
             .filter_map(|record| Some((record.id, Some(value(flow, record.id)?))));
-        let max_recent = ((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, MAX_RECENT);
+        // The stage steps through the way of the last record, and a phone has no room beside it.
+        let is_crowded = sheet.style.stage_tab.is_some() && sheet.is_narrow();
+        let max_recent =
+            ((sheet.size.1 / HEIGHT_PER_RECENT) as usize).clamp(1, if is_crowded { 1 } else { MAX_RECENT });
         let recent: Names = recent.take(max_recent).collect();
         names.extend(recent);
     }
