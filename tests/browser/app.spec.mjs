@@ -31,6 +31,7 @@ test("a link opened in a new page replays the run with its changes and actions",
   await open(page);
   await set(page, "partitions", 6);
   await set(page, "rate", 300);
+  await id(page, "all-settings").click();
   await id(page, "send-key").fill("my own key");
   await id(page, "send-value").fill("hello");
   await id(page, "send").click();

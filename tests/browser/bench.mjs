@@ -14,6 +14,7 @@ import { lastStep, longChallenge, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed, printMedians } from "./speed.mjs";
+import { measureStage } from "./stage-speed.mjs";
 import { measureIncidents, measureMarking, measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
@@ -160,6 +161,7 @@ try {
   );
   await earlier?.stop();
   await measureAll();
+  await measureStage(browser, site.url);
   await measureVerdict(browser, site.url);
   await measureIncidents(browser, site.url);
   await measureMarking(browser, site.url);

@@ -102,6 +102,14 @@ test("a click on a dead letter lists its attempts, and one press redrives it", a
   await expect(id(page, "attempts")).toHaveCount(0);
 });
 
+test("Escape closes the attempts that a click has opened", async ({ page }) => {
+  await openFlow(page, `${POISON};at=14`);
+  await things(page, "record-").click();
+  await expect(id(page, "attempts")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(id(page, "attempts")).toHaveCount(0);
+});
+
 test("on a phone, the keyboard leads from the DLQ to the attempts of a dead letter, and back", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openFlow(page, `${POISON};at=14`);

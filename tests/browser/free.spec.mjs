@@ -26,11 +26,10 @@ test("a click crashes the leader, and the link replays the run", smoke, async ({
   await page.setViewportSize(phone);
   await visit(page, "./");
   await page.getByRole("link", { name: /^Free mode/ }).click();
-  await expect(page.locator(".presets")).toBeVisible();
   await frames(page, 5);
   await expect(id(page, "settings")).toHaveCount(0);
-  for (const name of ["Crash the leader", "Make a key hot"]) {
-    const button = page.locator(".presets").getByRole("button", { name });
+  for (const name of ["Failover", "Crash the leader", /^Keys$/, "Make a key hot"]) {
+    const button = page.getByRole("button", { name });
     await expect(button).toBeInViewport({ ratio: 1 });
     await button.click();
     await frames(page, 20);

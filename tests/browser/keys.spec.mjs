@@ -2,7 +2,7 @@
 
 import { writeFile } from "node:fs/promises";
 import { millionRows } from "./scenes.mjs";
-import { expect, expectAccessibleEverywhere, id, open, playUntil, test } from "./support.mjs";
+import { expect, expectAccessibleEverywhere, id, open, playUntil, test, visit } from "./support.mjs";
 import { production } from "./tags.mjs";
 
 const view = "./#v1;scenario=world-cup;room=keys";
@@ -17,8 +17,8 @@ async function partitions(page, n) {
 const choose = (page, name, text) =>
   id(page, "keys-file").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
-/** Drops a file on the Keys tab. */
-async function drop(page, name, text) {
+/** Drops a file, by default on the Keys tab. */
+async function drop(page, name, text, target = id(page, "keys-view")) {
   const data = await page.evaluateHandle(
     ([name, text]) => {
       const data = new DataTransfer();
@@ -27,7 +27,7 @@ async function drop(page, name, text) {
     },
     [name, text],
   );
-  await id(page, "keys-view").dispatchEvent("drop", { dataTransfer: data });
+  await target.dispatchEvent("drop", { dataTransfer: data });
 }
 
 test("a typed key has its partition, its steps and its clients, and the link has its encoding", async ({ page }) => {
@@ -75,6 +75,22 @@ test("a dropped file is read with the selected column, and its bad rows are show
   await id(page, "keys-bad").locator("summary").click();
   await expect(id(page, "keys-bad")).toContainText("line 3");
   await expect(id(page, "keys-bad")).toContainText("lots");
+});
+
+test("a table that is dropped on the start page opens here, and a column of ids gets a hint", async ({ page }) => {
+  await visit(page, "./");
+  const rows = Array.from({ length: 43 }, (_, number) => `order-${number}\n`);
+  await drop(page, "orders.csv", rows.join(""), page.locator("#start"));
+  await expect(id(page, "keys-file-name")).toHaveText("orders.csv");
+  await expect(id(page, "keys-bias")).toContainText("choose another column");
+});
+
+test("a key does not stay for the next run", async ({ page }) => {
+  await open(page, "./#v1;scenario=world-cup;room=flow;room.key=mine");
+  await page.evaluate(() => (location.hash = "v1;scenario=stage"));
+  await id(page, "preset-1").click();
+  await playUntil(page, (expect) => expect(page.url()).toContain("hot-key"));
+  expect(page.url()).not.toContain("mine");
 });
 
 test("doubtful keys wait for a confirmation, and pasted keys become the workload of the run", async ({ page }) => {

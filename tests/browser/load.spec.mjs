@@ -162,11 +162,11 @@ test("the server for these tests serves only the build", async ({ request, site 
 test("a question can be chosen before the first lesson has arrived", async ({ page }) => {
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/empty-cluster.toml", async (route) => {
+  await page.route("**/stage.toml", async (route) => {
     await released;
     await route.continue();
   });
-  const wanted = page.waitForRequest("**/empty-cluster.toml");
+  const wanted = page.waitForRequest("**/stage.toml");
   await page.goto("./");
   await wanted;
   await unfold(page);

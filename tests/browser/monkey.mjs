@@ -251,7 +251,7 @@ const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [
 const ACTIONS = [
   [30, () => click(CONTROLS)],
   [10, () => click("[role=tab], [data-testid^=view-], [data-testid=lab]")],
-  [6, () => click("[data-testid=workbench], .presets button, .attempt")],
+  [6, () => click("[data-testid=workbench], .presets button, :is(.stage-tabs, .stage-controls, .stage-foot, .fixes) button, .attempt")],
   [
     14,
     async () => {

@@ -5,7 +5,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, before, describe, test } from "node:test";
-import { Builder, By } from "selenium-webdriver";
+import { Builder, By, Key } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { watchCanvases } from "./canvas.mjs";
@@ -146,6 +146,19 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
       await visit(link);
       await press("show-me", "play-clip", "lab");
       await playUntil(async () => (await textOf("digest")) === digest);
+    });
+
+    test("the stage takes a name and a rate, compares the fixes, and steps to an election", { timeout }, async () => {
+      await visit("#v1;scenario=stage;room=flow");
+      await playUntil(() => has("rate-1"));
+      await driver.findElement(byId("key-name-1")).sendKeys(Key.chord(Key.CONTROL, "a"), "nike", Key.ENTER);
+      await frames();
+      await driver.findElement(byId("rate-1")).sendKeys(Key.END);
+      await playUntil(async () => (await textOf("caption")).includes("hot key nike"));
+      await press("compare-fixes");
+      await driver.wait(async () => (await textOf("fixes")).includes("Throttle"), timeout);
+      await press("close-fixes", "tab-failover", "power-3", "next", "next", "next", "next");
+      await playUntil(async () => (await textOf("caption")).includes("leaves the ISR"));
     });
 
     test("the workers judge a design", { timeout }, async () => {

@@ -1,6 +1,7 @@
 // The page on a projector, in an iframe, and in small windows.
 
 import { paintedTexts } from "./canvas.mjs";
+import { lostRecords } from "./scenes.mjs";
 import { measure } from "./slides.mjs";
 import { arrive, expect, expectAccessible, frames, id, playUntil, test, visit } from "./support.mjs";
 
@@ -59,6 +60,9 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expectReadable(page, 3);
   await press(page, "PageDown");
   await expect(page).toHaveURL(/retry-topics/);
+  await expect(id(page, "slide-place")).toContainText("1 of");
+  await press(page, "PageUp");
+  await expect(page).toHaveURL(/broker-dies/);
 });
 
 test("pointing opens nothing, the pointer has a halo, and the view is remembered", async ({ page }) => {
@@ -93,6 +97,15 @@ test("type has 1/40 of the height with two runs side by side, and in the view Gr
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   await visit(page, "./#v1;scenario=stop-the-world;at=30;room=groups");
   expect(await paintedTexts(page, ".slide")).toContain("P0");
+  await expectReadable(page);
+});
+
+test("the headlines of two runs are whole", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await present(page, `./${lostRecords}`);
+  await expect(id(page, "slide")).toContainText("No acknowledged record is lost");
+  const isCut = (text) => text.scrollWidth > text.clientWidth || text.scrollHeight > text.parentElement.offsetHeight;
+  for (const text of await page.locator(".side-status strong").all()) expect(await text.evaluate(isCut)).toBe(false);
   await expectReadable(page);
 });
 

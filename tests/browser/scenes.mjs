@@ -48,3 +48,6 @@ export const twelveTopics = (() => {
   const cluster = "#v1;scenario=empty-cluster;brokers=12;partitions=10;rate=417;consumers=5";
   return `${cluster};more.topics=${topics};more.groups=${groups};${reads};at=8.000;room=system`;
 })();
+
+/** Two runs after a crash at the worst moment. Only the left one, with `acks=1`, has lost records. */
+export const lostRecords = "#v1;scenario=stage;acks=1;vs.acks=all;room=brokers;at=14;@5=cut:b3:b1,b2;@6=crash:b3";

@@ -20,7 +20,7 @@ test("the search finds a folded setting, and the keyboard changes it", async ({ 
   await expect(id(page, "found-settings")).toHaveText(/^No setting has “lingr.ms”.*Did you mean linger.ms\?$/);
   await search.press("Escape");
   await expect(search).toHaveValue("");
-  await expect(id(page, "setting-brokers")).toBeVisible();
+  await expect(id(page, "setting-partitions")).toBeVisible();
 });
 
 test("Try it yourself begins with the variants and the settings of the lesson", async ({ page }) => {

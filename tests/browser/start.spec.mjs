@@ -76,7 +76,7 @@ test("the page can be read before the app arrives, after less than 80 KB", async
   await page.route(late, () => {});
   await page.goto("./", { waitUntil: "commit" });
   await expect(question(page, "New to Kafka?")).toBeVisible();
-  await expect(page.locator("#live")).toContainText("anna");
+  await expect(page.locator("#live")).toContainText("book");
   const bytes = Buffer.concat(await Promise.all(bodies)).length;
   expect(bytes).toBeLessThan(80_000);
   expect(bytes).toBeGreaterThan(5_000);

@@ -309,6 +309,8 @@ const atOnce = expect.configure({ timeout: 1 });
 
 /** Types a setting in the panel and presses Enter. A run that restarts returns to its moment. */
 export async function set(page, name, value) {
+  await expect(id(page, "settings")).toBeVisible();
+  if (!(await id(page, `setting-${name}`).count())) await id(page, "all-settings").click();
   await id(page, `setting-${name}`).fill(String(value));
   await id(page, `setting-${name}`).press("Enter");
   await arrive(page);

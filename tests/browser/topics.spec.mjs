@@ -29,6 +29,7 @@ test("a second topic can be changed by itself, shared in a link, and removed", a
   await expect(id(page, "setting-rate")).toHaveValue("40");
 
   await press(page, "topic-payments");
+  await id(page, "all-settings").click();
   await press(page, "open-board");
   await press(page, "part-payments");
   await press(page, "remove-part");
