@@ -326,19 +326,25 @@ pub(crate) fn fault(broker: BrokerId, fault: ProcessFault) -> Command {
 
 impl Plan {
     /// Cuts `broker` off from the other brokers at `at_us`, and crashes it a little later. Without the cut, its
-    /// followers would have a record as soon as the producer has the response. Later actions are dropped, and so is
-    /// the rest of a lesson's script.
-    pub(crate) fn crash_at_worst_moment(&mut self, broker: BrokerId, at_us: Micros) -> Result<(), String> {
+    /// followers would have a record as soon as the producer has the response. `sends` run during the cut. Later
+    /// actions are dropped, and so is the rest of a lesson's script.
+    pub(crate) fn crash_at_worst_moment(
+        &mut self,
+        broker: BrokerId,
+        at_us: Micros,
+        sends: &[Command],
+    ) -> Result<(), String> {
         self.actions.retain(|action| action.at_us <= at_us);
         if self.has_more_script(at_us) {
             self.insert(self.actions.len(), Action::new(at_us, Command::HoldScript))?;
         }
         // In a cut, a bare `b` stands for all brokers.
-        for (at_us, command) in [
-            (at_us, parse_action(&format!("cut:{broker}:b"))?),
-            (at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)),
-            (at_us + CUT_OFF_US, Command::Heal),
-        ] {
+        let mut commands = vec![(at_us, parse_action(&format!("cut:{broker}:b"))?)];
+        // An earlier record would answer the fetches that still wait, and reach the followers when the cut heals.
+        commands.extend(sends.iter().map(|send| (at_us + CUT_OFF_US / 2, send.clone())));
+        commands.push((at_us + CUT_OFF_US, fault(broker, ProcessFault::Crash)));
+        commands.push((at_us + CUT_OFF_US, Command::Heal));
+        for (at_us, command) in commands {
             let origin = ActionOrigin::WorstMoment;
             self.insert(self.actions.len(), Action { at_us, command, origin })?;
         }

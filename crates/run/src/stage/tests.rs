@@ -303,17 +303,20 @@ fn the_timers_show_a_refusal_and_an_unclean_election_within_seconds() {
 }
 
 #[test]
-fn the_worst_moment_loses_records_only_with_acks_1() {
-    let lost = ["1", "all"].map(|acks| {
-        let mut stage = Stage::open(FREE_MODE);
-        stage.set(Setting::ACKS, acks);
-        stage.play(2);
-        let leader = crate::preset::first_leader(stage.playback.run().focus()).unwrap();
-        stage.playback.execute(Intent::CrashAtWorstMoment(leader));
-        stage.play(8);
-        stage.metric(Metric::LOST, None) > 0
-    });
-    assert_eq!(lost, [true, false]);
+fn the_worst_moment_loses_records_only_with_acks_1_even_without_a_stream() {
+    for has_stream in [true, false] {
+        let lost = ["1", "all"].map(|acks| {
+            let mut stage = Stage::open(FREE_MODE);
+            stage.playback.execute(Intent::Adjust(StageChange::Stream(has_stream)));
+            stage.set(Setting::ACKS, acks);
+            stage.play(1);
+            let leader = crate::preset::first_leader(stage.playback.run().focus()).unwrap();
+            stage.playback.execute(Intent::CrashAtWorstMoment(leader));
+            stage.play(8);
+            stage.metric(Metric::LOST, None) > 0
+        });
+        assert_eq!(lost, [true, false], "{has_stream}");
+    }
 }
 
 #[test]

@@ -112,7 +112,11 @@ pub(super) fn holds(text: &str, command: &Command, evidence: &Evidence, focus: F
             "The topic now needs # replica in sync, but __consumer_offsets still needs #",
             &[needed, other],
         ) => min_isr() == needed.to_string() && needed < other && other == u64::from(setup.broker.min_insync_replicas),
-        (Command::Cut { .. }, "The broker is cut off from the others, and is about to crash", []) => true,
+        (
+            Command::Cut { .. } | Command::Send { .. },
+            "The broker is cut off from the others, and is about to crash",
+            [],
+        ) => true,
         (
             Command::Process { node, .. },
             "Consumer # crashed, but stays in its group until its session runs out",

@@ -267,6 +267,22 @@ fn a_crash_at_the_worst_moment_is_one_action_and_holds_the_script() {
 }
 
 #[test]
+fn the_worst_moment_says_what_is_coming_and_then_what_is_lost() {
+    let mut session = Session::open("v1;scenario=stage;rate=4;acks=1;tab=failover", 19 * SECOND).unwrap();
+    session.press(Intent::CrashAtWorstMoment(BrokerId(3))).unwrap();
+    for _ in 0..2 {
+        session.watch(SECOND / 2).unwrap();
+        assert!(
+            session.line().text.ends_with("is about to crash"),
+            "{:?}",
+            session.line()
+        );
+    }
+    session.watch(10 * SECOND).unwrap();
+    assert!(session.line().text.ends_with("1 acknowledged record is lost"));
+}
+
+#[test]
 fn a_failure_policy_acts_from_now_on_in_a_lesson_too() {
     let mut session = Session::open("v1;scenario=hot-partition", 5 * SECOND).unwrap();
     session

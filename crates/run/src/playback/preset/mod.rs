@@ -5,6 +5,7 @@ mod tests;
 
 use super::{IntentOutcome, Playback};
 use crate::preset::{Preset, READY_US, fault, first_leader};
+use crate::stage::{RecordKind, send};
 use crate::{ActionOrigin, Plan, Run, Sides, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::command::ProcessFault;
@@ -51,7 +52,7 @@ impl Playback {
         let mut healthy = Run::open(plan.clone())?;
         healthy.advance_to(READY_US, || true);
         let leader = first_leader(healthy.focus()).ok_or("P0 has no leader.")?;
-        plan.crash_at_worst_moment(leader, READY_US)?;
+        plan.crash_at_worst_moment(leader, READY_US, &[])?;
 
         let mut left = plan.clone();
         let mut right = plan;
@@ -73,12 +74,23 @@ impl Playback {
 
     pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> Result<IntentOutcome, String> {
         let now = self.moment();
+        let is_stage = self.mode().is_stage();
+        // The stage's stream is slow or off, so it may bring the leader no record in time.
+        let sends = if is_stage && first_leader(self.run().focus()) == Some(broker) {
+            send(self.run(), RecordKind::ToFirstPartition)?
+        } else {
+            Vec::new()
+        };
         let mut plans = self.plans();
         for (_, plan) in plans.iter_mut() {
-            plan.crash_at_worst_moment(broker, now)?;
+            plan.crash_at_worst_moment(broker, now, &sends)?;
             plan.setup()?;
         }
         self.watch_crash(&plans, broker, now);
+        // The headline of the stage says what happens, and a notice would cover the leader's log.
+        if is_stage {
+            return Ok(IntentOutcome::Done);
+        }
         let notice = "The broker takes writes while it is cut off from its followers. Then it dies.";
         Ok(IntentOutcome::Said(notice.to_owned()))
     }

@@ -69,7 +69,7 @@ impl SettingClaim {
                     format!("{needs} for acks=all")
                 }
             }
-            Command::Cut { .. } if after.action.origin == ActionOrigin::WorstMoment => {
+            Command::Cut { .. } | Command::Send { .. } if after.action.origin == ActionOrigin::WorstMoment => {
                 "The broker is cut off from the others, and is about to crash".to_owned()
             }
             &Command::Process {
