@@ -134,6 +134,12 @@ impl Plan {
             .collect()
     }
 
+    /// Drops the chosen settings that have no effect, which a link could not hold.
+    pub(crate) fn drop_settings_without_effect(&mut self) {
+        let has_effect = self.settings_with_effect();
+        self.settings.retain(|(setting, _)| has_effect.contains(setting));
+    }
+
     /// Checks whether the chosen values of a setting have an effect. The error names the switch that is off.
     pub(crate) fn check_effect(&self, setting: &Setting) -> Result<(), String> {
         let setup = self.configured()?;

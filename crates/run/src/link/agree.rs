@@ -48,22 +48,19 @@ pub(super) fn compatible_settings(
 
     // They do not all work together, so add them one by one, and leave out each one that conflicts.
     let mut kept = Settings::new();
+    let mut add = |chosen: &LinkSetting| {
+        let mut more = kept.clone();
+        more.push((chosen.setting.clone(), chosen.value.clone()));
+        sort_by_key(&mut more, |(setting, _)| setting.sort_key());
+        playable(base, &more, scenario, seed).map(|()| kept = more)
+    };
+    // A setting can need a later one, as `keys=weights` needs `own.weights`. So each gets a second try.
+    chosen.retain(|chosen| add(chosen).is_err());
     let mut problems = Vec::new();
-    for LinkSetting {
-        setting,
-        value,
-        number,
-        text,
-    } in chosen
-    {
-        kept.push((setting, value));
-        if let Err(message) = playable(base, &kept, scenario, seed) {
-            kept.pop();
-            problems.push(LinkProblem::from_part(
-                number,
-                &text,
-                format!("{message}; it is left out"),
-            ));
+    for chosen in &chosen {
+        if let Err(message) = add(chosen) {
+            let message = format!("{message}; it is left out");
+            problems.push(LinkProblem::from_part(chosen.number, &chosen.text, message));
         }
     }
     (kept, problems)

@@ -371,6 +371,7 @@ fn new_run(run: &Run, mut plan: Plan, values: Vec<SettingChange>) -> Result<Effe
     for (setting, value) in values {
         plan.set(setting, &value)?;
     }
+    plan.drop_settings_without_effect();
     plan.setup()?;
     Ok(Effect::NewRun(Box::new(plan)))
 }

@@ -217,6 +217,22 @@ fn fewer_partitions_or_another_name_start_a_new_run_with_the_same_rates_and_undo
 }
 
 #[test]
+fn a_new_run_fits_in_a_link_if_its_policy_has_no_use_for_the_backoff() {
+    let mut stage = Stage::open(FREE_MODE);
+    stage.set(Setting::RETRY_DELAYS_MS, "1000,2000");
+    stage.set(Setting::FAILURE_POLICY, "skip");
+    stage.set(Setting::TOPIC, "clicks");
+    assert_eq!(Stage::open(&stage.link()).link(), stage.link());
+}
+
+#[test]
+fn a_link_keeps_the_rates_beside_a_setting_that_is_left_out() {
+    let rates = "keys=weights;own.keys=a,b;own.weights=3,1";
+    let (link, problems) = Link::parse(&format!("{FREE_MODE};{rates};failure.policy=skip;retry.delays.ms=7"));
+    assert_eq!((link.settings.len(), problems.len()), (4, 1));
+}
+
+#[test]
 fn start_again_keeps_only_the_names() {
     let mut stage = Stage::open(FREE_MODE);
     stage.set(Setting::TOPIC, "clicks");
