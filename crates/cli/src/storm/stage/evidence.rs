@@ -27,7 +27,7 @@ pub(super) struct Evidence {
     /// The lag of each partition at the last moments, the oldest first.
     lags: VecDeque<(Micros, Vec<u64>)>,
     /// When each record was sent that has neither been acknowledged nor failed, by partition.
-    pub(super) unacknowledged: BTreeMap<u16, VecDeque<Micros>>,
+    pub(super) unacknowledged: BTreeMap<(u16, NodeId), VecDeque<Micros>>,
     /// When the record was sent that each partition has acknowledged last.
     pub(super) acknowledged_send_us: BTreeMap<u16, Micros>,
     pub(super) has_failed_sends: bool,
@@ -151,21 +151,21 @@ impl Evidence {
                     self.homes.insert(subject, partition.index);
                 }
                 self.unacknowledged
-                    .entry(partition.index)
+                    .entry((partition.index, event.node))
                     .or_default()
                     .push_back(event.at);
             }
             Fact::BatchAcknowledged { partition, records, .. } if is_shown(partition) => {
-                if let Some(last_sent_us) = self.finish_sends(partition, records) {
+                if let Some(last_sent_us) = self.finish_sends(partition, event.node, records) {
                     self.acknowledged_send_us.insert(partition.index, last_sent_us);
                 }
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => {
                 self.has_failed_sends = true;
-                self.finish_sends(partition, records);
+                self.finish_sends(partition, event.node, records);
             }
             Fact::RecordsAbandoned { partition, records, .. } if is_shown(partition) => {
-                self.finish_sends(partition, records);
+                self.finish_sends(partition, event.node, records);
             }
             Fact::SendBlocked => self.has_blocked_sends = true,
             Fact::SendTimedOut
@@ -181,9 +181,9 @@ impl Evidence {
         }
     }
 
-    /// Removes the oldest sends, and returns the time of the last of them.
-    fn finish_sends(&mut self, partition: PartitionId, records: u32) -> Option<Micros> {
-        let sends = self.unacknowledged.entry(partition.index).or_default();
+    /// Removes the oldest sends of a producer, and returns the time of the last of them.
+    fn finish_sends(&mut self, partition: PartitionId, producer: NodeId, records: u32) -> Option<Micros> {
+        let sends = self.unacknowledged.entry((partition.index, producer)).or_default();
         sends.drain(..sends.len().min(records as usize)).next_back()
     }
 
@@ -241,15 +241,17 @@ impl Evidence {
     fn read_lags(&self, focus: Focus) -> Vec<u64> {
         let lag = |id: PartitionId| {
             let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
-            let high_watermark = replicas
-                .map(|replica| replica.high_watermark)
-                .max()
-                .unwrap_or(Offset::ZERO);
+            let Some(replica) = replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader())) else {
+                return 0;
+            };
             let committed = self.commits.get(&id).copied().flatten();
             // A group without a commit has all records ahead of it.
-            high_watermark
-                .since(self.position(focus, id).or(committed).unwrap_or(Offset::ZERO))
-                .offsets()
+            let next = self.position(focus, id).or(committed).unwrap_or(Offset::ZERO);
+            // The lag leaves out what compaction has removed, even if the consumer has fetched it before.
+            if replica.log.may_have_removed(next) {
+                return replica.log.records_in(next..replica.high_watermark, false);
+            }
+            replica.high_watermark.since(next).offsets()
         };
         partitions(focus).map(lag).collect()
     }

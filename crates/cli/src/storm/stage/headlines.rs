@@ -335,10 +335,8 @@ impl Facts<'_> {
             (", so writes wait until a controller notices", []) => {
                 // A write waits for the broker while that is still in the ISR.
                 let waits = |id: PartitionId| {
-                    let has_sends = evidence
-                        .unacknowledged
-                        .get(&id.index)
-                        .is_some_and(|sends| !sends.is_empty());
+                    let mut sends = evidence.unacknowledged.iter();
+                    let has_sends = sends.any(|((index, _), sends)| *index == id.index && !sends.is_empty());
                     has_sends && image.partitions[&id].isr.contains(&broker)
                 };
                 !is_fenced && has_majority(focus) && partitions(focus).any(waits)

@@ -422,6 +422,9 @@ fn sessions_that_once_failed_pass() {
         27_081_808, // The same during an upgrade, with a broker that is cut off.
         1_593,      // A dead letter cannot be written, so its record is tried again.
         1_708,      // The name of the salted key has a comma.
+        478,        // One producer waits, while another writes to the same partition.
+        2_034,      // A new run keeps a backoff that its policy does not use.
+        741,        // A consumer works through fetched records that compaction has removed.
     ];
     for seed in seeds {
         assert_eq!(play(seed).err(), None, "seed {seed}");
