@@ -86,7 +86,7 @@ async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
 async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
     let mut texts = Vec::new();
     for file in chosen {
-        texts.push((file.name(), files::text_of(&file).await));
+        texts.push((file.name(), text_of(&file).await));
     }
     store.reduce_mut(|Class { marking, .. }| {
         for (name, text) in texts {
@@ -99,6 +99,14 @@ async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
         }
     });
     play(store);
+}
+
+/// The links in a file are ASCII, so other bytes around them do not matter.
+async fn text_of(file: &web_sys::File) -> Result<String, String> {
+    if file.size() > Marking::MAX_FILE_BYTES as f64 {
+        return Err(Marking::TOO_LARGE.to_owned());
+    }
+    Ok(partitura_format::decode_lossy(&files::bytes_of(file).await?))
 }
 
 #[derive(PartialEq, Properties)]

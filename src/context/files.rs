@@ -2,14 +2,15 @@
 
 use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
+use gloo::file::futures::read_as_bytes;
 use partitura_board::plan_with_design;
+use partitura_format::decode;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, Revision, Scenario, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::spawn_local;
 
@@ -82,13 +83,13 @@ pub async fn text_of(file: &File) -> Result<String, String> {
     if file.size() > MAX_BYTES {
         return Err("it is too large for a scenario".to_owned());
     }
-    whole_text_of(file).await
+    decode(&bytes_of(file).await?)
 }
 
-/// Reads the text of a chosen file of any size.
-pub async fn whole_text_of(file: &File) -> Result<String, String> {
-    let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-    text.ok_or_else(|| "it cannot be read".to_owned())
+/// Reads a chosen file of any size.
+pub async fn bytes_of(file: &File) -> Result<Vec<u8>, String> {
+    let bytes = read_as_bytes(&gloo::file::File::from(file.clone())).await;
+    bytes.map_err(|_| "it cannot be read".to_owned())
 }
 
 /// Parses a scenario file or a design file, and opens its run. `text` is an `Err` if the file could not be read.

@@ -53,5 +53,5 @@ async fn text_of(file: &File) -> Result<String, String> {
     if file.size() > partitura_store::ProgressFile::MAX_BYTES as f64 {
         return Err("it is too large for a progress file".to_owned());
     }
-    files::whole_text_of(file).await
+    Ok(partitura_format::decode_lossy(&files::bytes_of(file).await?))
 }

@@ -99,8 +99,10 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await visit(page, "./#class;mark");
   await page.getByLabel("Choose files").setInputFiles(file);
   await expect(id(page, "marks")).toContainText(name);
-  await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
+  await page.getByRole("textbox").fill(copy.slice(0, -20));
   await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
+  await page.getByRole("textbox").fill(`Sorry, again: ${copy}`);
+  await expect(page.getByRole("alert")).toHaveCount(0);
   await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
   await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 3Requirements met, of 6");
   await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");

@@ -1,7 +1,7 @@
 //! `partitura console`: Kafka's tools on a simulated cluster.
 
 use crate::end::Failure;
-use crate::input::{fragment_of_argument, read_lesson, read_link, read_scenario, read_text};
+use crate::input::{decoded_stdin, fragment_of_argument, read_lesson, read_link, read_scenario, read_text};
 use partitura_console::{Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_lesson::{EMPTY, link_to_current};
@@ -73,7 +73,7 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     } else if io::stdin().is_terminal() {
         interact(&console)?;
     } else {
-        for line in io::stdin().lock().lines() {
+        for line in decoded_stdin().lines() {
             let line = line.map_err(|error| Failure::BadInput(format!("standard input: {error}")))?;
             console.borrow_mut().enter(Some(&line))?;
         }

@@ -1,11 +1,13 @@
-//! Reads scenario files.
+//! Reads scenario files, links and standard input.
 
 use crate::end::Failure;
 use partitura_engine::setup::did_you_mean;
+use partitura_format::{Decoder, decode};
 use partitura_lesson::{BUILT_IN, Scenario, ScenarioErrors};
 use partitura_run::link::{Link, MovedLink};
+use std::collections::VecDeque;
 use std::fs::File;
-use std::io::Read as _;
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
 
 /// The largest size of a scenario file, in bytes. A larger file is refused.
@@ -65,7 +67,7 @@ pub(crate) fn read_lesson(path: &Path) -> Result<String, Failure> {
     }
 }
 
-/// Reads a UTF-8 file of at most [`MAX_BYTES`]. An error names the file.
+/// Reads a text file of at most [`MAX_BYTES`]. An error names the file.
 pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
     let cannot = |error: std::io::Error| bad(format!("cannot read the file: {error}"));
@@ -81,10 +83,32 @@ pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
             "it is larger than {MAX_BYTES} bytes, so it is no scenario"
         )));
     }
-    String::from_utf8(bytes).map_err(|error| {
-        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = valid.iter().filter(|byte| **byte == b'\n').count() + 1;
-        bad(format!("it is not UTF-8 text: line {line} has other bytes"))
+    decode(&bytes).map_err(bad)
+}
+
+/// Returns standard input as UTF-8. Each read returns what has arrived, so that a pipe is answered line by line.
+pub(crate) fn decoded_stdin() -> impl BufRead {
+    struct Decoded {
+        decoder: Decoder,
+        text: VecDeque<u8>,
+    }
+    impl Read for Decoded {
+        fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+            while self.text.is_empty() {
+                let length = io::stdin().read(buffer)?;
+                let mut text = Vec::new();
+                self.decoder.push(&buffer[..length], length == 0, &mut text);
+                self.text = text.into();
+                if length == 0 {
+                    break;
+                }
+            }
+            self.text.read(buffer)
+        }
+    }
+    BufReader::new(Decoded {
+        decoder: Decoder::default(),
+        text: VecDeque::new(),
     })
 }
 

@@ -8,9 +8,6 @@ use rayon::prelude::*;
 use std::fmt::Write as _;
 use std::io::{Read, Write as _};
 
-/// The maximum size of an input. Two hundred submissions are far smaller, even inside a long chat log.
-const MAX_BYTES: u64 = 16 << 20;
-
 /// Mark a class's submitted answers and designs
 #[derive(Debug, clap::Args)]
 #[command(
@@ -67,14 +64,14 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Reads an input of up to `MAX_BYTES` as lossy UTF-8. The submitted links are ASCII, so the encoding of the text
-/// around them does not matter.
+/// Reads an input of up to [`Marking::MAX_FILE_BYTES`] as text. The submitted links are ASCII, so other bytes around them do not
+/// matter.
 fn read(source: impl Read) -> std::io::Result<String> {
     let mut bytes = Vec::new();
-    if source.take(MAX_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_BYTES {
-        return Err(std::io::ErrorKind::FileTooLarge.into());
+    if source.take(Marking::MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64 > Marking::MAX_FILE_BYTES {
+        return Err(std::io::Error::other(Marking::TOO_LARGE));
     }
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(partitura_format::decode_lossy(&bytes))
 }
 
 /// Formats the mark sheet: a table with a row for each student and numbered columns, a legend of those numbers, the

@@ -43,6 +43,10 @@ pub struct Marking {
 impl Marking {
     /// The maximum number of submissions in a class.
     pub const MAX: usize = 200;
+    /// The maximum size of a file. All submissions are far smaller, even inside a long chat log.
+    pub const MAX_FILE_BYTES: u64 = 16 << 20;
+    /// Why a larger file is refused.
+    pub const TOO_LARGE: &str = "it is larger than 16 MB, which is the limit";
 
     /// Adds the submissions whose links are in `text`, skipping duplicates. `source` is the file name for error
     /// messages.

@@ -111,7 +111,11 @@ impl StudentSubmission {
         // Each piece but the first follows a `#`, and so may be the fragment of a link.
         for (index, piece) in text.split('#').enumerate() {
             // `START` is `#hand-in;`, and the split has removed the `#`.
-            if let Some(rest) = piece.strip_prefix(&START[1..]) {
+            if is_quoted_printable(piece) {
+                found.push(Err(format!(
+                    "line {line}: this mail is still quoted-printable, so copy its text from a mail program"
+                )));
+            } else if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();
                 // Percent-decode the student's name for the error message, by parsing it as a form key without a value.
                 let name = form_urlencoded::parse(name.as_bytes())
@@ -205,4 +209,16 @@ pub(crate) fn plain(text: &str) -> String {
 
 fn plain_name(name: &str) -> String {
     plain(name).trim().chars().take(StudentSubmission::MAX_NAME).collect()
+}
+
+/// Whether the fragment at the start of `piece` is a submission that a soft line break of quoted-printable has cut.
+fn is_quoted_printable(piece: &str) -> bool {
+    let mut lines = piece.lines();
+    let Some(first) = lines.next().and_then(|line| line.strip_suffix('=')) else {
+        return false;
+    };
+    !first.contains(' ')
+        && [first, lines.next().unwrap_or_default()]
+            .concat()
+            .starts_with(&START[1..])
 }

@@ -234,6 +234,19 @@ fn a_damaged_entry_is_named_and_the_others_are_read() {
 }
 
 #[test]
+fn a_mail_that_is_still_quoted_printable_is_named() {
+    let link = link("Anna", &[GivenAnswer::Choice(1)], GOOD);
+    for soft_break in [23, 75] {
+        let mail = format!("Hello,\r\n{}=\r\n{}\r\n", &link[..soft_break], &link[soft_break..]);
+        let problems = marking(&mail).problems;
+        assert!(
+            problems[0].contains("line 2: this mail is still quoted-printable"),
+            "{problems:?}"
+        );
+    }
+}
+
+#[test]
 fn a_changed_letter_never_gives_another_hand_in() {
     let link = link("Anna", &[GivenAnswer::Choice(1)], GOOD);
     for index in 0..link.len() {

@@ -1,5 +1,7 @@
 //! Formats times, counts, bytes, percentages and lists for people to read, on the page and on the command line.
 //!
+//! It also [decodes](decode()) the files that people choose.
+//!
 //! A function's suffix shows how it rounds: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times
 //! are passed in microseconds, and ratios in thousandths. A plain space precedes a unit, and [`THIN_SPACE`] separates
 //! the thousands.
@@ -8,6 +10,7 @@
 //! own formats.
 
 mod count;
+mod decode;
 mod estimate;
 mod names;
 mod share;
@@ -20,6 +23,7 @@ mod typed;
 pub use count::{
     THIN_SPACE, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded,
 };
+pub use decode::{Charset, Decoder, decode, decode_lossy, to_utf8};
 pub use estimate::{bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 pub use names::shortened_among;
 pub use share::{percent_exact, percent_rounded, ratio_rounded};

@@ -1,6 +1,5 @@
 //! The layout of a file of keys. The user can change every part of it in the picker.
 
-use crate::charset::Charset;
 use crate::key_encoding::KeyEncoding;
 use crate::pattern::Pattern;
 
@@ -72,11 +71,31 @@ pub enum DecimalMark {
     Comma,
 }
 
+/// What a spreadsheet or a terminal has done to a file, whatever its format is.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Dialect {
+    /// Whether a line ends with CR alone.
+    pub has_cr_line_ends: bool,
+    /// Whether a space follows each separator of a table, as its header shows.
+    pub skips_initial_space: bool,
+    /// The number of lines above the data: a title, or the command that made the file.
+    pub skipped_lines: usize,
+    /// The prompt in front of that command. The shell prints it again below the data.
+    pub prompt: Option<String>,
+}
+
+impl Dialect {
+    pub(crate) fn is_prompt(&self, line: &[u8]) -> bool {
+        let prompt = self.prompt.as_ref();
+        prompt.is_some_and(|prompt| prompt.as_bytes() == line.trim_ascii_end())
+    }
+}
+
 /// The layout of a file of keys: its format, and the location of each field.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Layout {
-    /// The character encoding.
-    pub charset: Charset,
+    /// How the file was saved.
+    pub dialect: Dialect,
     /// The format, which tells how rows and fields are separated.
     pub format: Format,
     /// Whether the first row has the names of the columns. Ignored for JSON.
@@ -107,7 +126,7 @@ impl Layout {
     #[must_use]
     pub fn list() -> Self {
         Self {
-            charset: Charset::Utf8,
+            dialect: Dialect::default(),
             format: Format::List,
             has_header: false,
             key: Field::Column(0),

@@ -11,7 +11,6 @@
 //! Weights are integers in millionths, and ratios are in thousandths, so results are identical on every platform.
 
 mod byte_skew;
-mod charset;
 mod check;
 mod clients;
 pub mod consumer_groups;
@@ -37,7 +36,6 @@ mod stand_in;
 mod workload;
 
 pub use byte_skew::ByteSkew;
-pub use charset::Charset;
 pub use check::{LayoutSource, Problem, Refusal, check};
 pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
 pub use detect::{Ambiguity, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
@@ -48,7 +46,7 @@ pub use import::{
 pub use key_encoding::KeyEncoding;
 pub use key_partitions::{KeyPartitions, MAX_PARTITIONS};
 pub use keys::{KeyIndex, Keys, ONE, Tally, Weight, decimal};
-pub use layout::{ALL_TOPICS, DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
+pub use layout::{ALL_TOPICS, DecimalMark, Dialect, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
 pub use one_topic::{
     AgreeingSetting, ClientCompatibility, CompatibleClients, about_sometimes, by_language, one_topic, unique_name,

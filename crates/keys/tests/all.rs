@@ -5,6 +5,7 @@ mod data_tools;
 mod dumps;
 mod files;
 mod import;
+mod messy;
 mod missing_keys;
 mod reported;
 mod sample_bias;

@@ -1,7 +1,7 @@
 //! Properties of an import that must hold for any bytes, in any layout, in chunks of any size.
 
 use partitura_keys::{
-    BadKind, Charset, DecimalMark, Field, Format, Import, Importer, KeyEncoding, KeyForm, Layout, MAX_ROW_BYTES,
+    BadKind, DecimalMark, Dialect, Field, Format, Import, Importer, KeyEncoding, KeyForm, Layout, MAX_ROW_BYTES,
     Pattern, SEPARATORS, SaltWhich, detect, moved, salted, shares, workload,
 };
 use proptest::collection::vec;
@@ -57,7 +57,13 @@ fn layout() -> impl Strategy<Value = Layout> {
         any::<u8>().prop_map(Format::Delimited),
     ];
     let optional = || proptest::option::weighted(0.3, field());
-    let charset = prop_oneof![4 => Just(Charset::Utf8), 1 => Just(Charset::Utf16Le), 1 => Just(Charset::Utf16Be)];
+    let dialect = (any::<bool>(), 0..3_usize).prop_map(|(has_cr_line_ends, skipped_lines)| Dialect {
+        has_cr_line_ends,
+        skipped_lines,
+        prompt: Some("a".to_owned()),
+        skips_initial_space: true,
+    });
+    let dialect = prop_oneof![4 => Just(Dialect::default()), 1 => dialect];
     let mark = prop_oneof![Just(DecimalMark::Point), Just(DecimalMark::Comma)];
     let none = proptest::option::of(prop_oneof![Just(String::new()), Just("null".to_owned())]);
     let encoding = prop_oneof![4 => Just(KeyEncoding::Text), 1 => proptest::sample::select(KeyEncoding::ALL.to_vec())];
@@ -67,9 +73,9 @@ fn layout() -> impl Strategy<Value = Layout> {
         encoding,
     });
     let fields = (field(), optional(), optional(), optional(), optional());
-    (charset, format, any::<bool>(), fields, form, mark).prop_map(
-        |(charset, format, has_header, (key, weight, timestamp, partition, value), key_form, decimal_mark)| Layout {
-            charset,
+    (dialect, format, any::<bool>(), fields, form, mark).prop_map(
+        |(dialect, format, has_header, (key, weight, timestamp, partition, value), key_form, decimal_mark)| Layout {
+            dialect,
             format,
             has_header,
             key,
@@ -88,7 +94,7 @@ fn layout() -> impl Strategy<Value = Layout> {
 fn bytes() -> impl Strategy<Value = Vec<u8>> {
     let piece = prop_oneof![
         4 => proptest::sample::select(vec![
-            &b"\""[..], b",", b";", b"\t", b"\n", b"\r", b"\r\n", b"\"\"", b"a", b"1", b"0.5", b"\xef\xbb\xbf", b"\xff", b"{\"a\":", b"}",
+            &b"\""[..], b",", b";", b"\t", b"\n", b"\r", b"\r\n", b"\"\"", b"a", b"1", b"0.5", b"\xef\xbb\xbf", b"\xff", b"\xff\xfe", b"{\"a\":", b"}",
             b"{\"a\":{\"b\":2},\"b\":1}", b"null", b"2024-01-01", b"1700000000", b"[", b"]", b"[{\"a\":1}", b" ", b"\0", b"::", b"###",
             b"\n--\n", b"\\", b"Processed a total of 4 messages\n", b"CreateTime:1700000000000\t", b"sep=;\n", b"a\t{\n",
         ]).prop_map(<[u8]>::to_vec),
@@ -211,8 +217,8 @@ fn a_quote_that_stays_open_beyond_the_row_limit_is_unfinished() {
 }
 
 #[test]
-fn rows_that_are_too_long_are_skipped_in_every_format() {
-    for format in [Format::List, Format::CSV, Format::JsonLines, Format::Json(0)] {
+fn rows_that_are_too_long_are_skipped_in_every_format_of_lines() {
+    for format in [Format::List, Format::CSV, Format::JsonLines] {
         let key = if format.is_json() {
             Field::Path(String::new())
         } else {

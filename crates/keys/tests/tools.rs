@@ -1,6 +1,6 @@
 //! The same forty records in the output of each tool, with each option. The imported keys must always be the same.
 
-use partitura_keys::{Charset, Guess, Import, Importer, LayoutSource, detect, placed};
+use partitura_keys::{Guess, Import, Importer, LayoutSource, detect, placed};
 use std::fmt::Write as _;
 
 /// A record: its key, its partition with the offset there, its time and its headers.
@@ -653,43 +653,6 @@ fn counted_lines_are_read() {
             }
         }
     }
-}
-
-#[test]
-fn each_charset_is_detected() {
-    let records = records(|key| format!("köln-{key}"));
-    let text = Console {
-        timestamp: true,
-        line_separator: "\r\n",
-        ..PLAIN
-    }
-    .write(&records, json);
-    let with = |mark: bool, to: fn(u16) -> [u8; 2]| -> Vec<u8> {
-        mark.then_some('\u{feff}')
-            .into_iter()
-            .chain(text.chars())
-            .collect::<String>()
-            .encode_utf16()
-            .flat_map(to)
-            .collect()
-    };
-    for mark in [true, false] {
-        for (to, charset) in [
-            (u16::to_le_bytes as fn(u16) -> [u8; 2], Charset::Utf16Le),
-            (u16::to_be_bytes, Charset::Utf16Be),
-        ] {
-            let (guess, import) = read(&with(mark, to));
-            assert_eq!(
-                (guess.layout.charset, import.keys.len(), import.without_key.rows),
-                (charset, 5, 6)
-            );
-        }
-    }
-    let (_, import) = read(&["\u{feff}", &text].concat().into_bytes());
-    assert_eq!(
-        (import.keys.len(), import.keys.find("köln-0".as_bytes()).is_some()),
-        (5, true)
-    );
 }
 
 #[test]

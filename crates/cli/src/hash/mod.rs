@@ -7,7 +7,7 @@ use crate::encoding;
 use crate::end::Failure;
 use partitura_keys::{KeyEncoding, schema_id};
 use std::borrow::Cow;
-use std::io::{self, BufRead, BufReader, BufWriter, Read as _, Write};
+use std::io::{self, BufRead, BufWriter, Read as _, Write};
 
 /// Show which partition a key maps to
 ///
@@ -110,7 +110,7 @@ pub(crate) fn hash(args: &Args) -> Result<(), Failure> {
 
 /// Reads a key from each line of standard input; an empty line is the empty key. Lines are numbered from 1.
 fn each_line(mut use_key: impl FnMut(u64, &str) -> Result<(), Failure>) -> Result<(), Failure> {
-    let mut input = BufReader::new(io::stdin().lock());
+    let mut input = crate::input::decoded_stdin();
     let mut line = Vec::new();
     for number in 1_u64.. {
         line.clear();

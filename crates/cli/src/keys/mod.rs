@@ -170,6 +170,7 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
 /// Detects the layout from the start of the file, and reads the whole file. Fails if the file seems to be misread.
 fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
+    const MAX_BYTES_WITHOUT_KEY: u64 = 16 << 20;
     let name = args.file.display();
     let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read the file: {error}"));
     let mut file: Box<dyn Read> = if args.file.as_os_str() == "-" {
@@ -194,10 +195,16 @@ fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     loop {
         match file.read(&mut chunk) {
             Ok(0) => break,
-            Ok(read) => importer.push(&chunk[..read]),
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+            Ok(read) => {
+                let progress = importer.push(&chunk[..read]);
+                // The check below refuses such an input, which may be endless.
+                if progress.bytes > MAX_BYTES_WITHOUT_KEY && progress.bad > 0 && progress.bad == progress.rows {
+                    break;
+                }
+            }
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
             Err(error) => return Err(cannot(error)),
-        };
+        }
     }
     let import = importer.finish();
 

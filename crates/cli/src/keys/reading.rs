@@ -2,7 +2,8 @@
 
 use super::layout::arguments;
 use super::report::quoted;
-use partitura_keys::{Charset, Field, Format, Guess, Import, SampleRecord, decimal};
+use partitura_format::Charset;
+use partitura_keys::{Field, Format, Guess, Import, SampleRecord, decimal};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -70,7 +71,7 @@ impl Reading {
                 _ => None,
             },
             has_header: layout.has_header,
-            charset: match layout.charset {
+            charset: match import.charset {
                 Charset::Utf8 => "UTF-8",
                 Charset::Utf16Le => "UTF-16LE",
                 Charset::Utf16Be => "UTF-16BE",

@@ -44,7 +44,11 @@ fn option(problem: Problem, layout: &Layout, topics: &[String]) -> String {
         BadKind::BadWeight => "Correct that line, choose another field with --weight, or add --weight none.",
         BadKind::BadTimestamp => "Choose another field with --timestamp, or add --timestamp none.",
         BadKind::TooManyKeys => "Take a smaller sample.",
-        BadKind::NotJson | BadKind::MissingField | BadKind::UnfinishedQuote | BadKind::RowTooLong => DESCRIBE_FORMAT,
+        BadKind::NotJson
+        | BadKind::DamagedJson
+        | BadKind::MissingField
+        | BadKind::UnfinishedQuote
+        | BadKind::RowTooLong => DESCRIBE_FORMAT,
         BadKind::NotHex
         | BadKind::NotBase64
         | BadKind::NotInt

@@ -2,9 +2,9 @@
 //!
 //! **Invariant:** a [`Refusal`] names a line by its number and never quotes it, because it could be a password.
 
-mod decode;
 mod entry;
 mod noise;
+mod terminal;
 
 use crate::{Cluster, Partition, Topic};
 use entry::{Entry, Label};
@@ -50,7 +50,7 @@ impl Cluster {
         if bytes.len() > MAX_BYTES {
             return Err(Refusal::TooLarge);
         }
-        let text = decode::text(bytes);
+        let text = terminal::plain(partitura_format::decode_lossy(bytes));
         let lines: Vec<&str> = text.lines().collect();
         let is_partition = |line: &&str| Entry::parse(line).is_some_and(|entry| entry.has(Label::Partition));
         if !lines.iter().any(is_partition) {

@@ -31,11 +31,19 @@ pub(super) fn check(layout: &Layout, import: &Import, placed_by: Option<&PlacedB
     }
 }
 
-pub(super) fn is_binary(key: &[u8]) -> bool {
+pub(crate) fn is_binary(key: &[u8]) -> bool {
     std::str::from_utf8(key).is_err()
         || key
             .iter()
             .any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace())
+}
+
+/// Returns whether the start of a file looks like text. Binary keys are allowed if most of the rest is text. Pictures,
+/// archives and Parquet files are not text.
+pub(super) fn is_text(start: &[u8]) -> bool {
+    let text = partitura_format::decode_lossy(start);
+    let is_odd = |char: &char| *char == char::REPLACEMENT_CHARACTER || (char.is_control() && !char.is_whitespace());
+    8 * text.chars().filter(is_odd).count() <= text.chars().count()
 }
 
 /// Returns whether the separators of a layout can occur in a binary key, as the file writes it.

@@ -7,11 +7,11 @@ mod binary;
 mod key_text;
 mod refusal;
 
+pub(crate) use binary::is_binary;
 pub use refusal::{Problem, Refusal};
 
-use crate::charset::is_text;
 use crate::detect::is_key_field_unclear;
-use crate::import::{Import, SourceLine};
+use crate::import::{BadKind, Import, SourceLine};
 use crate::keys::{KeyIndex, Weight};
 use crate::layout::{Format, Layout};
 use crate::placed::{PlacedBy, placed};
@@ -84,9 +84,17 @@ fn check_topics(layout: &Layout, import: &Import) -> Result<(), Refusal> {
 /// have none, because one row can be most of the load.
 fn check_bad_rows(layout: &Layout, import: &Import) -> Result<(), Refusal> {
     let bad = import.bad.total();
-    let is_significant =
-        layout.weight.is_some() || bad >= import.good_rows() || (bad > 1 && bad * SIGNIFICANT > import.rows);
-    match import.bad.shown().first() {
+    let is_unfinished = import.bad.count(BadKind::DamagedJson) > 0;
+    let is_significant = is_unfinished
+        || layout.weight.is_some()
+        || bad >= import.good_rows()
+        || (bad > 1 && bad * SIGNIFICANT > import.rows);
+    let shown = import.bad.shown();
+    match shown
+        .iter()
+        .find(|row| row.kind == BadKind::DamagedJson)
+        .or(shown.first())
+    {
         Some(first) if is_significant => Err(Refusal {
             problem: Problem::BadRows {
                 bad,
@@ -104,7 +112,7 @@ fn check_bad_rows(layout: &Layout, import: &Import) -> Result<(), Refusal> {
 
 /// No option makes a picture or an archive readable.
 fn blame_binary(start: &[u8], mut refusal: Refusal) -> Refusal {
-    if !is_text(start) {
+    if !binary::is_text(start) {
         refusal.problem = Problem::Binary;
     }
     refusal

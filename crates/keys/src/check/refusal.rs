@@ -79,7 +79,7 @@ impl Refusal {
             ),
             Problem::Binary => format!(
                 "This is not a text file: line {line} has raw bytes. Binary keys and values can contain tabs and line \
-                 feeds, so it is unclear where they end."
+                 feeds, so it is unclear where they end. If it is text in another encoding, save it as UTF-8."
             ),
             Problem::ReplacedBytes => format!(
                 "The key in line {line} is damaged: a tool has replaced the bytes that are not text. Different keys \

@@ -27,7 +27,7 @@ pub(super) fn of_json_key(key: &Column, layout: &Layout) -> Option<Ambiguity> {
         assumed: format!("{} is the key", key.name),
         otherwise: "each line is a key".to_owned(),
         layout: Layout {
-            charset: layout.charset,
+            dialect: layout.dialect.clone(),
             ..Layout::list()
         },
     })

@@ -179,16 +179,24 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
 
 /// Returns whether the first row is a header. Its cells must be different and must not look like data. In addition, one
 /// of them is a usual column name, or a column below has only numbers or times.
-fn is_header(rows: &[Vec<String>]) -> bool {
+pub(super) fn is_header(rows: &[Vec<String>]) -> bool {
     let Some((first, rest)) = rows.split_first() else {
         return false;
     };
+    // Trailing separators add columns without a name.
+    let named = first
+        .iter()
+        .rposition(|cell| !cell.trim().is_empty())
+        .map_or(0, |last| last + 1);
+    let first = &first[..named.min(MAX_FIELDS)];
     let is_name = |cell: &String| {
         !cell.trim().is_empty() && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
     };
     let are_distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
     // If the first cell also begins another row, it is a key. A repeated header line does not count.
-    let first_cell_recurs = rest.iter().any(|row| row.first() == first.first() && row != first);
+    let first_cell_recurs = rest
+        .iter()
+        .any(|row| row.first() == first.first() && !row.starts_with(first));
     if first_cell_recurs || !are_distinct || !first.iter().all(is_name) {
         return false;
     }

@@ -55,7 +55,10 @@ fn in_front(start: &Start) -> Option<Pattern> {
 
     // The counted lines may contain more than the key, such as `Partition:3`, a tab and the key. A skeleton is a line
     // with its JSON replaced by `{}`. In a pattern, `%c` is the count, `%k` the key, and `%s` or `%j` the value.
-    let skeletons: Vec<String> = lines.iter().map(|line| skeleton::skeleton(line.rest)).collect();
+    let skeletons = lines
+        .iter()
+        .map(|line| skeleton::without_middle(&skeleton::skeleton(line.rest)));
+    let skeletons: Vec<String> = skeletons.collect();
     let records: Vec<&str> = skeletons.iter().map(String::as_str).collect();
     let inside = console::pattern(&records, "\n").map_or_else(|| "%k".to_owned(), |pattern| pattern.to_string());
     // Values are not counted, so a single field is the key.

@@ -86,7 +86,9 @@ impl DetectedFormat {
         // The text that ends each record, which is usually a line end.
         let end = template::record_end(&text).unwrap_or_else(|| skeleton::record_end(&text));
         let records = text.split(end.as_str()).map(|record| record.trim_matches(['\n', '\r']));
-        let records: Vec<&str> = records.filter(|record| !record.is_empty()).take(MAX_RECORDS).collect();
+        let records = records.filter(|record| !record.is_empty()).take(MAX_RECORDS);
+        let records: Vec<String> = records.map(skeleton::without_middle).collect();
+        let records: Vec<&str> = records.iter().map(String::as_str).collect();
         if let Some(pattern) = console::pattern(&records, &end) {
             return Format::Pattern(pattern).into();
         }

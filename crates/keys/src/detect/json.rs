@@ -69,7 +69,8 @@ fn is_list(text: &str) -> bool {
 fn objects_from(text: &str) -> Option<Format> {
     // The text is only the start of the file, so it may end inside the first object.
     let Some(end) = value_end(text.as_bytes()) else {
-        return Some(Format::Json(list_inside(text).unwrap_or(0)));
+        let begins_with_name = text[1..].trim_start().starts_with('"');
+        return begins_with_name.then(|| Format::Json(list_inside(text).unwrap_or(0)));
     };
     // This only checks that the first object is valid JSON.
     json_fields(&text[..end], 1)?;

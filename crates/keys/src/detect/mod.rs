@@ -11,6 +11,7 @@ mod key_field;
 mod metadata;
 mod names;
 mod numbers;
+mod preamble;
 mod roles;
 mod separated;
 mod skeleton;
@@ -128,7 +129,7 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         Field::Column(columns.len())
     };
     let layout = Layout {
-        charset: start.charset,
+        dialect: start.dialect.clone(),
         format,
         has_header,
         key: field(roles.key).unwrap_or(missing_field),
@@ -175,6 +176,8 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     layout.topic.take_if(|topic| *topic == layout.key);
     let topic = layout.topic.as_ref().and_then(column);
     layout.key_form = KeyForm::default();
+    layout.dialect.skips_initial_space =
+        columns.len() > 1 && columns[1..].iter().all(|column| column.name.starts_with(' '));
     let key_ambiguity = key.and_then(|key| KeySample::new(key, partition, topic, &layout).read_into(&mut layout));
     let weight_ambiguity = of_weight(columns, &mut layout);
     Guess {
@@ -213,10 +216,10 @@ mod tests {
     #[test]
     fn csv_with_a_header_is_detected() {
         let guess = detect(
-            b"\xef\xbb\xbfad_id,clicks,created_at\nad-1,10,2024-01-01T00:00:00Z\nad-2,2,2024-01-01T00:00:01Z\nad-3,4",
+            b"\xef\xbb\xbfad_id,clicks,created_at\nad-1,10,2024-01-01T00:00:00Z\nad-2,2,2024-01-01T00:00:01Z\nad-3,4,2024-01-01T00:00:02Z",
         );
         assert_eq!(names(&guess), ["ad_id", "clicks", "created_at"]);
-        assert_eq!(guess.fields[0].samples, ["ad-1", "ad-2"]);
+        assert_eq!(guess.fields[0].samples, ["ad-1", "ad-2", "ad-3"]);
         let layout = Layout {
             format: Format::CSV,
             has_header: true,

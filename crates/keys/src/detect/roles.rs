@@ -5,6 +5,7 @@ use super::{metadata, names};
 use crate::import::parse_timestamp;
 use crate::layout::Field;
 use crate::pattern::{FieldKind, is_topic_char};
+use partitura_engine::setup::MAX_KEY_BYTES;
 
 /// The column indices of the key, the weight, the timestamp and the partition.
 #[derive(Debug, Default)]
@@ -191,14 +192,15 @@ fn key_score(column: &Column) -> usize {
     if name_score != 1 {
         return 2 * name_score;
     }
-    // Otherwise the contents decide. The best is an unnamed column whose values repeat, then text, numbers, and JSON.
+    // Otherwise the contents decide. The best is an unnamed column whose values repeat, then text, numbers, and a payload.
     let (distinct, all) = column.distinct();
     let is_text = column.texts().any(|text| !is_number(text));
-    let is_json = column.is_mostly(|text| text.starts_with(['{', '[']) && text.contains('"'));
-    if column.is_unnamed() && !is_json && 2 * distinct <= all {
+    let is_json = |text: &str| text.starts_with(['{', '[']) && text.contains('"');
+    let is_payload = column.is_mostly(|text| is_json(text) || text.len() > MAX_KEY_BYTES);
+    if column.is_unnamed() && !is_payload && 2 * distinct <= all {
         return TEXT + 1;
     }
-    match (is_text, is_json) {
+    match (is_text, is_payload) {
         (true, false) => TEXT,
         (true, true) => 1,
         (false, _) => 2,

@@ -1,32 +1,31 @@
 //! Replaces each JSON value by `{}`. The rest is the text that a tool writes around keys and values.
 
-use crate::import::value_end;
-use serde::de::IgnoredAny;
+use crate::import::parse_value;
 
 /// The replacement for a JSON object or list.
 pub(super) const JSON: &str = "{}";
 
-/// The budget, in bytes, for scanning after brackets that turn out not to start a JSON value. Each such bracket costs a
-/// scan of the text that follows it.
-const MAX_BYTES_IN_VAIN: usize = 1 << 22;
+/// The budget, in bytes, for parsing behind brackets that turn out not to start a JSON value. It keeps the search linear.
+const MAX_BYTES_IN_VAIN: usize = 1 << 20;
+/// The number of bytes at each end of a record in which a pattern's fields are looked for.
+const END_BYTES: usize = 1000;
 
 /// Replaces each JSON object or list by `{}`. `[4]` stays, because tools write a partition like this.
 pub(super) fn skeleton(text: &str) -> String {
     let mut skeleton = String::with_capacity(text.len());
     let mut rest = text;
-    // The bytes scanned after brackets that did not start JSON. The limit keeps the search from taking quadratic time.
     let mut in_vain = 0;
     while in_vain < MAX_BYTES_IN_VAIN
         && let Some(start) = rest.find(['{', '['])
     {
-        let value = &rest[start..];
-        let closed = value_end(value.as_bytes());
-        let end = closed.filter(|end| is_json(&value[..*end]));
         skeleton.push_str(&rest[..start]);
-        match end {
-            Some(_) => skeleton.push_str(JSON),
-            None => {
-                in_vain += closed.unwrap_or(value.len());
+        let value = &rest[start..];
+        let end = parse_value(value.as_bytes());
+        match &end {
+            Ok(end) if is_number_in_brackets(&value[..*end]) => skeleton.push_str(&value[..*end]),
+            Ok(_) => skeleton.push_str(JSON),
+            Err(error) => {
+                in_vain += if error.line() == 1 { error.column() } else { value.len() };
                 skeleton.push_str(&value[..1]);
             }
         }
@@ -35,9 +34,18 @@ pub(super) fn skeleton(text: &str) -> String {
     skeleton + rest
 }
 
-fn is_json(value: &str) -> bool {
-    let is_number = value[1..value.len() - 1].bytes().all(|byte| byte.is_ascii_digit());
-    !(value.starts_with('[') && is_number) && serde_json::from_str::<IgnoredAny>(value).is_ok()
+fn is_number_in_brackets(value: &str) -> bool {
+    value.starts_with('[') && value[1..value.len() - 1].bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Cuts the middle out of a long record. Only a value is that long, and the search for a pattern is quadratic.
+pub(super) fn without_middle(record: &str) -> String {
+    if record.len() <= 2 * END_BYTES {
+        return record.to_owned();
+    }
+    let start = &record[..record.floor_char_boundary(END_BYTES)];
+    let end = &record[record.ceil_char_boundary(record.len() - END_BYTES)..];
+    [start, end].concat()
 }
 
 /// Returns whether a character can separate fields. Letters, digits, quotes and `{` cannot, nor can the zero byte that

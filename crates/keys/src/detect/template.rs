@@ -207,8 +207,8 @@ fn found_in(example: &str) -> Vec<FieldMatch> {
                 kind: FieldKind::Other,
             });
             position += 1 + bracket_digits;
-        } else if let Some((length, kind)) = label(rest)
-            && !previous_char.is_alphanumeric()
+        } else if !previous_char.is_alphanumeric()
+            && let Some((length, kind)) = label(rest)
         {
             position = labelled(example, position, length, kind, &mut found);
         } else {

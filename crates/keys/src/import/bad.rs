@@ -9,6 +9,8 @@ pub enum BadKind {
     NotUtf8,
     /// The row is not JSON.
     NotJson,
+    /// A JSON value among others is damaged or too long, so the rest of the file is not read.
+    DamagedJson,
     /// The row lacks a field that the layout names, such as the weight.
     MissingField,
     /// The row has a weight, but its columns do not line up with those of the first row.
@@ -41,9 +43,10 @@ pub enum BadKind {
 
 impl BadKind {
     /// All reasons why a row can be bad, in declaration order.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::NotUtf8,
         Self::NotJson,
+        Self::DamagedJson,
         Self::MissingField,
         Self::ColumnCount,
         Self::NotAKey,
@@ -66,6 +69,7 @@ impl BadKind {
         match self {
             Self::NotUtf8 => "is not UTF-8 text",
             Self::NotJson => "is not JSON",
+            Self::DamagedJson => "begins JSON that is damaged or longer than 4 MB, so the rest was not read",
             Self::MissingField => "has no such field",
             Self::ColumnCount => "has a different number of columns than the first row",
             Self::NotAKey => "has an object or a list as its key",

@@ -1,6 +1,7 @@
 //! Counts rows by key.
 
 use super::bad::BadKind;
+use super::lines::trim_line_end;
 use super::pattern_rows::{NoRecord, PatternRows};
 use super::row::{RawKey, RowFields};
 use super::total::HeaviestRow;
@@ -10,6 +11,7 @@ use crate::keys::{KeyIndex, Keys, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
+use partitura_format::Charset;
 use std::borrow::Cow;
 
 /// The largest number of distinct keys. Rows with further keys are bad rows.
@@ -43,6 +45,7 @@ impl Collector {
             },
             import: Import {
                 keys: Keys::with_encoding(layout.key_form.encoding),
+                skipped_lines: layout.dialect.skipped_lines as u64,
                 ..Import::default()
             },
             layout,
@@ -54,6 +57,10 @@ impl Collector {
 
     /// Counts a row without columns: a key, a JSON value, or a record that fits a pattern.
     pub(super) fn line(&mut self, line: u64, row: &[u8]) {
+        if self.layout.dialect.is_prompt(row) {
+            return self.notice();
+        }
+        let row = self.trimmed(row);
         if let Some(pattern) = &mut self.pattern {
             // `true` accepts a key that is not text, because Kafka's tools write such a key as raw bytes.
             let fields = match pattern.line(row) {
@@ -104,15 +111,49 @@ impl Collector {
         self.row(line, row, fields);
     }
 
+    /// Removes the spaces at the end of a row, unless its pattern needs them in front of an empty value.
+    fn trimmed<'a>(&mut self, row: &'a [u8]) -> &'a [u8] {
+        let trimmed = trim_line_end(row);
+        if trimmed.len() == row.len() {
+            return row;
+        }
+        if let Format::Pattern(pattern) = &self.layout.format
+            && pattern.cut(trimmed).is_none()
+        {
+            return row;
+        }
+        self.import.trimmed_rows += u64::from(row[trimmed.len()..].contains(&b' '));
+        trimmed
+    }
+
     /// Counts a row with columns. `row` has the bytes of the whole row, as in the file. `width` is the number of
     /// columns in the first row.
     pub(super) fn columns(&mut self, line: u64, row: &[u8], columns: &Columns<'_>, width: usize) {
+        if self.layout.dialect.is_prompt(row) {
+            return self.notice();
+        }
         // A count such as 48,200 would be read as 48. Without a header, the first row may be the one that is too wide.
-        let is_misaligned = columns.ends.len() > width || (columns.ends.len() < width && !self.layout.has_header);
+        let is_misaligned = columns.width() > width || (columns.ends.len() < width && !self.layout.has_header);
         if is_misaligned && self.layout.weight.is_some() {
             return self.bad(line, BadKind::ColumnCount, row);
         }
-        let fields = RowFields::from_columns(&self.layout, false, |number| columns.column(number));
+        // Spaces at the end of the line are outside any quotes, and are the end of the last column.
+        let text = row.strip_suffix(b"\n").or(row.strip_suffix(b"\r")).unwrap_or(row);
+        let spaces = text.len() - self.trimmed(text).len();
+        let length = columns.bytes.len().saturating_sub(spaces);
+        let columns = Columns {
+            bytes: &columns.bytes[..length],
+            ends: columns.ends,
+        };
+        let column = |number| {
+            let cell = columns.column(number)?;
+            if self.layout.dialect.skips_initial_space {
+                Some(cell.trim_ascii_start())
+            } else {
+                Some(cell)
+            }
+        };
+        let fields = RowFields::from_columns(&self.layout, false, column);
         self.row(line, row, fields);
     }
 
@@ -295,8 +336,12 @@ impl Collector {
         }
     }
 
-    pub(super) fn finish(self, bytes: u64) -> Import {
-        Import { bytes, ..self.import }
+    pub(super) fn finish(self, bytes: u64, charset: Charset) -> Import {
+        Import {
+            bytes,
+            charset,
+            ..self.import
+        }
     }
 }
 
@@ -340,6 +385,15 @@ impl<'a> Columns<'a> {
     fn column(&self, number: usize) -> Option<&'a [u8]> {
         let end = *self.ends.get(number)?;
         let start = number.checked_sub(1).map_or(0, |before| self.ends[before]);
-        self.bytes.get(start..end)
+        self.bytes.get(start..end.min(self.bytes.len()))
+    }
+
+    /// The number of columns, without the empty ones at the end.
+    pub(super) fn width(&self) -> usize {
+        let length = self.bytes.trim_ascii_end().len();
+        self.ends
+            .iter()
+            .position(|end| *end >= length)
+            .map_or(0, |last| last + 1)
     }
 }

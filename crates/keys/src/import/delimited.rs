@@ -19,8 +19,10 @@ const MAX_BACKTRACKS: u32 = 16;
 pub(super) struct Delimited {
     parser: Reader,
     separator: u8,
+    has_header: bool,
+    /// Whether the next row is the header.
     header: bool,
-    /// The number of columns in the first row, which may be the header.
+    /// The number of columns in the first row, which may be the header. Empty ones at its end do not count.
     width: Option<usize>,
     /// Whether no row has been read yet.
     at_start: bool,
@@ -51,14 +53,15 @@ enum Next {
 
 impl Delimited {
     /// Creates a reader at the start of a file. `header` says whether the first row names the columns.
-    pub(super) fn new(separator: u8, header: bool) -> Self {
+    pub(super) fn new(separator: u8, header: bool, first_line: u64) -> Self {
         Self {
             parser: parser(separator),
             separator,
+            has_header: header,
             header,
             width: None,
             at_start: true,
-            line: 1,
+            line: first_line,
             taken: 0,
             // The parser writes the fields into `text`, and their ends into `ends`. Both grow when they are full.
             text: vec![0; 1024],
@@ -118,12 +121,14 @@ impl Delimited {
         } else if is_notice(row) {
             // A tool has printed a message between the rows.
             collector.notice();
+        } else if self.is_empty_row(row) {
+            collector.blank_line();
         } else {
-            let width = *self.width.get_or_insert(self.ends_used);
             let columns = Columns {
                 bytes: &self.text[..self.text_used],
                 ends: &self.ends[..self.ends_used],
             };
+            let width = *self.width.get_or_insert_with(|| columns.width());
             // The first row sets the width, but is not data if it is the header.
             if !std::mem::take(&mut self.header) {
                 collector.columns(self.line, row, &columns, width);
@@ -134,6 +139,13 @@ impl Delimited {
         self.after_cr = row.last() == Some(&b'\r');
         self.forget_row();
         Next::Row(length)
+    }
+
+    /// Whether a row has only separators and spaces. In a tool's dump, a tab alone is a record without a key or a value.
+    fn is_empty_row(&self, row: &[u8]) -> bool {
+        let is_dump = self.separator == b'\t' && !self.has_header;
+        let is_padding = |byte: &u8| b" \r\n".contains(byte) || (*byte == self.separator && !is_dump);
+        row.iter().all(is_padding)
     }
 
     /// Parses until the row is complete or the input ends. Returns whether the row is complete.
@@ -259,19 +271,28 @@ fn line_ends(row: &[u8]) -> u64 {
 pub(crate) fn sample_rows(start: &[u8], separator: u8, max_rows: usize) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     let has_header = false;
-    let mut file = Delimited::new(separator, has_header);
+    let mut file = Delimited::new(separator, has_header, 1);
     let mut rest = start;
     while rows.len() < max_rows && file.parse(rest) {
         rest = &rest[file.taken..];
         let starts = [0].into_iter().chain(file.ends[..file.ends_used].iter().copied());
         let spans = starts.zip(&file.ends[..file.ends_used]);
         let columns = spans.map(|(from, to)| String::from_utf8_lossy(&file.text[from..*to]).into_owned());
-        rows.push(columns.collect());
+        let row: Vec<String> = columns.collect();
+        if row.iter().any(|cell| !cell.trim().is_empty()) {
+            rows.push(row);
+        }
         file.forget_row();
     }
     // A file of one row may lack its line end.
-    if rows.is_empty() && !rest.ends_with(b"\n") && file.parse(b"\n") {
+    if rows.is_empty() && !start.ends_with(b"\n") && file.parse(b"\n") {
         return sample_rows(&[start, b"\n"].concat(), separator, max_rows);
+    }
+    // Trailing separators add columns that are empty in all rows. One of them stays, to show the separator.
+    let filled = |row: &Vec<String>| row.iter().rposition(|cell| !cell.trim().is_empty());
+    let width = rows.iter().filter_map(filled).max().unwrap_or(0).max(1) + 1;
+    for row in &mut rows {
+        row.truncate(width);
     }
     rows
 }

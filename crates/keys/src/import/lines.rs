@@ -4,6 +4,7 @@ use super::MAX_ROW_BYTES;
 use super::bad::BadKind;
 use super::collect::Collector;
 use super::notice::is_notice;
+use crate::check::is_binary;
 use crate::pattern::find;
 use memchr::{memchr, memchr_iter};
 
@@ -23,10 +24,10 @@ pub(super) struct Lines {
 }
 
 impl Lines {
-    pub(super) fn new(end: &str, header: bool) -> Self {
+    pub(super) fn new(end: &str, header: bool, first_line: u64) -> Self {
         Self {
             end: end.as_bytes().into(),
-            line: 1,
+            line: first_line,
             searched: 0,
             header,
             skipping: false,
@@ -95,7 +96,7 @@ impl Lines {
             return;
         }
         let (row, line) = without_notices(row, self.line, collector);
-        if row.is_empty() {
+        if trim_line_end(row).is_empty() {
             collector.blank_line();
         } else if is_notice(row) {
             collector.notice();
@@ -111,6 +112,20 @@ impl Lines {
             self.header = false;
             collector.bad(self.line, BadKind::RowTooLong, start);
         }
+    }
+}
+
+/// Removes the spaces and carriage returns at the end of a line of text. In binary data they are bytes like any other.
+pub(crate) fn trim_line_end(line: &[u8]) -> &[u8] {
+    let length = line
+        .iter()
+        .rposition(|byte| !b" \r".contains(byte))
+        .map_or(0, |last| last + 1);
+    let trimmed = &line[..length];
+    if length < line.len() && is_binary(trimmed) {
+        line
+    } else {
+        trimmed
     }
 }
 

@@ -13,21 +13,20 @@ mod row;
 mod sample;
 mod timestamp;
 mod total;
-mod value_end;
 
 pub use bad::{BadKind, BadRow, BadRows, MAX_SHOWN};
 pub(crate) use collect::key_of;
 pub use collect::{MAX_ARENA_BYTES, MAX_DISTINCT_KEYS};
 pub(crate) use delimited::{sample_rows, separator_line};
 pub(crate) use json::fields as json_fields;
+pub(crate) use json_values::{parse_value, value_end};
+pub(crate) use lines::trim_line_end;
 pub(crate) use notice::is_notice;
 pub(crate) use number::parse_weight;
 pub(crate) use pattern_rows::PatternRows;
 pub use sample::{SampleRecord, SourceLine};
 pub(crate) use timestamp::parse_timestamp;
-pub(crate) use value_end::value_end;
 
-use crate::charset::Decoder;
 use crate::key_partitions::KeyPartitions;
 use crate::keys::{Keys, Tally};
 use crate::layout::{Format, Layout};
@@ -35,15 +34,13 @@ use collect::Collector;
 use delimited::Delimited;
 use json_values::JsonValues;
 use lines::Lines;
-use partitura_format::counted;
+use memchr::memchr;
+use partitura_format::{Charset, Decoder, counted};
 use total::HeaviestRow;
 
 /// The largest size of a row, in bytes. That is enough for a record of Kafka's default maximum (1 MB) in hexadecimal or
 /// with escapes. A quote that is still open after this size is not the start of a quoted field.
 pub const MAX_ROW_BYTES: usize = 4 << 20;
-
-/// UTF-8's byte order mark, which some programs put at the start of a file.
-pub(crate) const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
 /// The progress of an import.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -90,6 +87,10 @@ pub struct Import {
     pub notices: u64,
     /// The number of lines that continue the previous row's value. These do not count as rows.
     pub more_lines: u64,
+    /// The number of lines above the data.
+    skipped_lines: u64,
+    /// The number of rows that ended with spaces.
+    trimmed_rows: u64,
     /// The first topics that the records name, in order of appearance.
     pub topics: Vec<String>,
     /// The first record of the second topic, or else of the only one.
@@ -108,6 +109,8 @@ pub struct Import {
     pub times: Option<TimeSpan>,
     /// Bytes read.
     pub bytes: u64,
+    /// The encoding of the file.
+    pub charset: Charset,
 }
 
 impl Import {
@@ -117,10 +120,11 @@ impl Import {
         self.keys.total().rows + self.without_key.rows
     }
 
-    /// Accounts for the lines that are not rows, in a sentence; `None` if there are none.
+    /// Accounts for the lines that are not rows, and for ignored spaces; `None` if there are none.
     #[must_use]
     pub fn other_lines(&self) -> Option<String> {
         let kinds = [
+            (self.skipped_lines, "line", " above the data"),
             (
                 self.blank_lines,
                 "empty line",
@@ -135,7 +139,15 @@ impl Import {
         let phrases: Vec<String> = present
             .map(|(count, noun, detail)| counted(count, noun) + detail)
             .collect();
-        (!phrases.is_empty()).then(|| format!("Not counted as rows: {}.", phrases.join(", ")))
+        let mut sentences = Vec::new();
+        if !phrases.is_empty() {
+            sentences.push(format!("Not counted as rows: {}.", phrases.join(", ")));
+        }
+        if self.trimmed_rows > 0 {
+            let rows = counted(self.trimmed_rows, "row");
+            sentences.push(format!("The spaces at the end of {rows} are ignored."));
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// The number of rows per second, in thousandths: the intervals between the rows, divided by the time from the
@@ -171,8 +183,9 @@ pub struct Importer {
     decoder: Decoder,
     /// The bytes that have arrived but are not read yet, in UTF-8.
     buffer: Vec<u8>,
-    /// Whether the import has looked for a byte order mark.
-    begun: bool,
+    has_cr_line_ends: bool,
+    /// The number of lines above the data that are still to come.
+    lines_to_skip: usize,
     bytes: u64,
     reader: Reader,
     collector: Collector,
@@ -190,18 +203,23 @@ impl Importer {
     #[must_use]
     pub fn new(layout: Layout) -> Self {
         let has_header = layout.has_header;
+        let lines_to_skip = layout.dialect.skipped_lines;
+        let first_line = lines_to_skip as u64 + 1;
         let reader = match &layout.format {
-            Format::Delimited(separator) => Reader::Delimited(Box::new(Delimited::new(*separator, has_header))),
-            Format::List => Reader::Lines(Lines::new("\n", has_header)),
+            Format::Delimited(separator) => {
+                Reader::Delimited(Box::new(Delimited::new(*separator, has_header, first_line)))
+            }
+            Format::List => Reader::Lines(Lines::new("\n", has_header, first_line)),
             // JSON never has a header.
-            Format::JsonLines => Reader::Lines(Lines::new("\n", false)),
-            Format::Json(depth) => Reader::JsonValues(JsonValues::new(*depth)),
-            Format::Pattern(pattern) => Reader::Lines(Lines::new(pattern.end(), has_header)),
+            Format::JsonLines => Reader::Lines(Lines::new("\n", false, first_line)),
+            Format::Json(depth) => Reader::JsonValues(JsonValues::new(*depth, first_line)),
+            Format::Pattern(pattern) => Reader::Lines(Lines::new(pattern.end(), has_header, first_line)),
         };
         Self {
-            decoder: Decoder::new(layout.charset),
+            decoder: Decoder::default(),
             buffer: Vec::new(),
-            begun: false,
+            has_cr_line_ends: layout.dialect.has_cr_line_ends,
+            lines_to_skip,
             bytes: 0,
             reader,
             collector: Collector::new(layout),
@@ -211,17 +229,15 @@ impl Importer {
     /// Reads the next bytes of the file.
     pub fn push(&mut self, chunk: &[u8]) -> Progress {
         self.bytes += chunk.len() as u64;
-        self.decoder.push(chunk, &mut self.buffer);
-        self.read(false);
+        self.read(chunk, false);
         self.progress()
     }
 
     /// Reads the rest at the end of the file, and returns the result.
     #[must_use]
     pub fn finish(mut self) -> Import {
-        self.decoder.finish(&mut self.buffer);
-        self.read(true);
-        self.collector.finish(self.bytes)
+        self.read(&[], true);
+        self.collector.finish(self.bytes, self.decoder.charset())
     }
 
     /// The progress so far.
@@ -230,18 +246,23 @@ impl Importer {
         self.collector.progress(self.bytes)
     }
 
-    /// Reads the complete rows in the buffer, and keeps the rest for the next chunk. `at_end` says that none follows.
-    fn read(&mut self, at_end: bool) {
-        if !self.begun {
-            // The first chunk may end inside a byte order mark.
-            if self.buffer.len() < BYTE_ORDER_MARK.len() && BYTE_ORDER_MARK.starts_with(&self.buffer) && !at_end {
-                return;
-            }
-            self.begun = true;
-            if self.buffer.starts_with(BYTE_ORDER_MARK) {
-                self.buffer.drain(..BYTE_ORDER_MARK.len());
+    /// Reads the rows that `chunk` completes, and keeps the rest for the next chunk. `at_end` says that none follows.
+    fn read(&mut self, chunk: &[u8], at_end: bool) {
+        let kept = self.buffer.len();
+        self.decoder.push(chunk, at_end, &mut self.buffer);
+        if self.has_cr_line_ends {
+            for byte in self.buffer[kept..].iter_mut().filter(|byte| **byte == b'\r') {
+                *byte = b'\n';
             }
         }
+        while self.lines_to_skip > 0 {
+            let Some(end) = memchr(b'\n', &self.buffer) else {
+                return self.buffer.clear();
+            };
+            self.buffer.drain(..=end);
+            self.lines_to_skip -= 1;
+        }
+
         let consumed = match &mut self.reader {
             Reader::Lines(lines) => lines.read(&self.buffer, at_end, &mut self.collector),
             Reader::Delimited(delimited) => delimited.read(&self.buffer, at_end, &mut self.collector),

@@ -9,7 +9,7 @@ pub(crate) fn is_notice(line: &[u8]) -> bool {
     // recognised below.
     if !matches!(
         line.first(),
-        Some(b'P' | b'O' | b'T' | b'[' | b'%' | b'^' | b'o' | b'j' | b'C' | b'\t' | b'S' | b'D' | b'U')
+        Some(b'P' | b'O' | b'T' | b'[' | b'%' | b'^' | b'o' | b'j' | b'C' | b'\t' | b'S' | b'D' | b'U' | b'`')
     ) {
         return false;
     }
@@ -27,7 +27,9 @@ pub(crate) fn is_notice(line: &[u8]) -> bool {
         || STARTS.iter().any(|start| line.starts_with(start))
 }
 
-const STARTS: [&[u8]; 11] = [
+const STARTS: [&[u8]; 12] = [
+    // The fence of a code block in a chat.
+    b"```",
     b"Option --property is deprecated",
     b"Option --consumer-property is deprecated",
     b"Option --consumer.config is deprecated",
