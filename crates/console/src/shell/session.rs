@@ -22,6 +22,8 @@ pub(crate) struct Session {
     pub(crate) names: BrokerNames,
     /// Number of pipelines that have started.
     pub(crate) pipelines: u64,
+    /// Number of rounds that the `for` and `while read` loops of the typed line have begun.
+    pub(crate) rounds: u32,
 }
 
 impl Default for Session {
@@ -35,6 +37,7 @@ impl Default for Session {
             container: None,
             names: BrokerNames::default(),
             pipelines: 0,
+            rounds: 0,
         }
     }
 }

@@ -210,6 +210,7 @@ impl Terminal {
             let line = "A line that begins with # is a comment. If the # is a prompt, leave it out.";
             self.screen.line(Stream::Note, line);
         }
+        self.session.rounds = 0;
         self.script = Some(Script::new(&text, self.status));
     }
 }

@@ -17,6 +17,8 @@ use std::collections::VecDeque;
 const MAX_DEPTH: usize = 16;
 /// The maximum number of iterations of `while` and `until`. A script must end even if its condition never changes.
 const MAX_ITERATIONS: u32 = 1_000;
+/// The maximum number of rounds of all `for` and `while read` loops in one command line, because nested loops multiply.
+const MAX_ROUNDS: u32 = 100_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
 /// The exit status of `timeout` when the time is up.
@@ -154,12 +156,16 @@ impl Script {
                 *budget = budget.checked_sub(1)?;
                 self.start_pipeline(session, run.world());
             } else if let Some(iteration) = self.program.iterations.pop_front() {
+                if !iteration.variables.is_empty() && !self.begin_round(session) {
+                    continue;
+                }
                 self.rest = Some((ListOperator::Always, iteration.text.to_string()));
                 iteration
                     .variables
                     .iter()
                     .for_each(|(name, value)| session.set_variable(name, value));
                 if self.program.repeats {
+                    session.rounds = 0;
                     self.program.iterations.push_back(iteration);
                     // Yield at the second iteration of a poll, so that simulated time advances in an endless loop.
                     if std::mem::replace(&mut has_repeated, true) {
@@ -177,6 +183,21 @@ impl Script {
                 });
             }
         }
+    }
+
+    /// Counts a round of a loop. Past [`MAX_ROUNDS`], ends the loop instead and returns `false`.
+    fn begin_round(&mut self, session: &mut Session) -> bool {
+        session.rounds += 1;
+        if session.rounds <= MAX_ROUNDS {
+            return true;
+        }
+        self.program = Program::default();
+        self.status = 1;
+        // The loops around this one end, too, and say nothing.
+        if session.rounds == MAX_ROUNDS + 1 {
+            self.fail(Stream::Note, "These loops have had 100,000 rounds, so they end here.");
+        }
+        false
     }
 
     /// Continues after the condition of an `if` or a loop.

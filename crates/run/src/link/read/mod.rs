@@ -28,6 +28,8 @@ use tiny_sort::stable::sort_by_key;
 
 /// Maximum number of problems in the report.
 const MAX_PROBLEMS: usize = 50;
+/// Maximum number of parts. Two runs with all their actions and settings have fewer.
+const MAX_PARTS: usize = 5_000;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
 /// Names of parts that are not settings. They are suggested for a misspelt name, too.
@@ -156,7 +158,8 @@ impl LinkReader {
         if self.problems.len() < MAX_PROBLEMS {
             self.problems.push(problem);
         } else if self.problems.len() == MAX_PROBLEMS {
-            self.problems.push(LinkProblem::whole("and more problems"));
+            self.problems
+                .push(LinkProblem::whole("and more problems, so the rest is not read"));
         }
     }
 
@@ -197,6 +200,9 @@ impl LinkReader {
 
     /// Reads the parts that follow the version. `first` is the number of the first one, for messages.
     fn parts(&mut self, parts: &str, first: usize) {
+        if parts.split(';').nth(MAX_PARTS).is_some() {
+            return self.report(LinkProblem::whole(format!("the link has more than {MAX_PARTS} parts")));
+        }
         let parts = parts.split(';').zip(first..);
         let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
         if let Err(problem) = self.file(&parts) {
@@ -212,6 +218,10 @@ impl LinkReader {
                 .find_map(|part| decoded(part.text.strip_prefix("broker.ids=")?).ok());
             self.ids = super::broker_ids(&ids.unwrap_or_default(), &self.link);
             for part in parts {
+                // Each unknown name costs a search for a similar one.
+                if self.problems.len() > MAX_PROBLEMS {
+                    return;
+                }
                 if let Err(message) = self.part(*part) {
                     self.report(LinkProblem::from_part(part.number, part.text, message));
                 }

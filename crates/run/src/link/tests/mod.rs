@@ -417,6 +417,13 @@ fn a_setting_beside_a_preset_stays_in_the_link_even_with_the_value_of_the_scenar
 }
 
 #[test]
+fn a_packed_link_with_too_many_parts_is_refused() {
+    let with_unknown_parts = |count| told(&packing::pack(&format!("at=1{}", ";abcde=1".repeat(count))));
+    assert!(with_unknown_parts(100_000)[0].contains("more than 5000 parts"));
+    assert!(with_unknown_parts(1_000)[50].contains("the rest is not read"));
+}
+
+#[test]
 fn a_setting_without_effect_is_left_out_and_named() {
     let problems = told("v1;scenario=broker-dies;retry.consumers=2");
     assert_eq!(problems.len(), 1);
