@@ -12,6 +12,7 @@ const BROWSERS: &[&str] = &[
     "chromium-browser",
     "google-chrome-stable",
     "google-chrome",
+    "chrome",
 ];
 const PACKAGE: &str = "chromium-headless-shell";
 
@@ -34,7 +35,21 @@ pub(crate) fn ensure() -> Outcome<Chromium> {
 
 fn look() -> Outcome<Option<Chromium>> {
     let browser = named("CHROMIUM")?.or_else(|| BROWSERS.iter().find_map(|program| find(program)));
-    Ok(browser.map(|browser| Chromium { browser }))
+    Ok(browser.or_else(installed_chrome).map(|browser| Chromium { browser }))
+}
+
+/// Finds Chrome on Windows and macOS, whose installers do not put it on the PATH.
+fn installed_chrome() -> Option<PathBuf> {
+    let folder = |variable: &str| env::var_os(variable).map(PathBuf::from);
+    let on_windows = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"]
+        .map(|variable| Some(folder(variable)?.join("Google/Chrome/Application/chrome.exe")));
+    let on_macos = [Some(PathBuf::from("/")), folder("HOME")]
+        .map(|root| Some(root?.join("Applications/Google Chrome.app/Contents/MacOS/Google Chrome")));
+    on_windows
+        .into_iter()
+        .chain(on_macos)
+        .flatten()
+        .find(|file| file.is_file())
 }
 
 /// Returns the file that an environment variable names; `None` if the variable is unset or empty.

@@ -5,7 +5,7 @@ use crate::run::{cargo, run};
 use crate::rust::{self, WASM};
 use crate::tally::Tally;
 use crate::tools::{self, CARGO_DENY};
-use crate::{Outcome, format, large_files};
+use crate::{Outcome, format, large_files, scripts};
 use std::process::Command;
 
 /// Checks the format and the lints. Returns whether all of them passed.
@@ -13,6 +13,7 @@ pub(crate) fn lint() -> bool {
     let mut parts = Parts::default();
     parts.run("format, Rust", format::check_rust);
     parts.run("format and lints, JavaScript", format::check_scripts);
+    parts.run("lints and types of new scripts", scripts::check);
     parts.run("file sizes", large_files::check);
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);

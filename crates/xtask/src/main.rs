@@ -25,6 +25,7 @@ mod picture;
 mod release;
 mod run;
 mod rust;
+mod scripts;
 mod serve;
 #[cfg(test)]
 mod setting_names;
@@ -80,6 +81,7 @@ cargo xtask gallery [LESSON…]
 cargo xtask picture  regenerate the README's diagrams and animation
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask lint     check formatting, lints and dependency licences
+cargo xtask find     show the npm and the browser that the tests use
 
 Environment:
   CHROMIUM       a browser to use instead of the one on the PATH
@@ -136,6 +138,10 @@ fn run_task(arguments: &[&str]) -> Outcome<bool> {
         ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
         ["lint"] => Ok(lint::lint()),
+        ["find"] => {
+            println!("{}\n{}", node::npm()?.display(), chromium::ensure()?.browser.display());
+            Ok(true)
+        }
         ["finish-site"] => site::finish().map(|()| true),
         other => {
             let command = other.join(" ");

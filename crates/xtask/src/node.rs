@@ -3,7 +3,7 @@
 use crate::Outcome;
 use crate::run::{find, read, run, say};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The folder of the browser tests.
@@ -35,11 +35,8 @@ pub(crate) fn ensure() -> Outcome {
         return Ok(());
     }
 
-    say("Installing Playwright, axe-core, Biome and sharp (a few seconds, once)");
-    let Some(npm) = find("npm").or_else(|| find("npm.cmd")) else {
-        return Err("npm is missing: install it, it belongs to Node.js.".into());
-    };
-    let mut command = Command::new(npm);
+    say("Installing Playwright, axe-core, Biome, TypeScript and sharp (a few seconds, once)");
+    let mut command = Command::new(npm()?);
     command
         .args(["ci", "--ignore-scripts"])
         .current_dir(FOLDER)
@@ -49,6 +46,10 @@ pub(crate) fn ensure() -> Outcome {
         "npm ci failed: check the network and npm's message above.",
     )?;
     fs::write(&installed, wanted).map_err(|e| format!("{} cannot be written: {e}.", installed.display()))
+}
+
+pub(crate) fn npm() -> Outcome<PathBuf> {
+    find("npm").ok_or_else(|| "npm is missing: install it, it belongs to Node.js.".into())
 }
 
 fn major(version: &str) -> Option<u32> {

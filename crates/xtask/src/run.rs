@@ -69,13 +69,9 @@ pub(crate) fn read(command: &mut Command) -> Option<String> {
         .then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-/// Finds a program on the PATH.
+/// Finds a program on the PATH. On Windows it may have any extension of `PATHEXT`.
 pub(crate) fn find(program: &str) -> Option<PathBuf> {
-    let path = env::var_os("PATH")?;
-    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
-    env::split_paths(&path)
-        .map(|folder| folder.join(&file))
-        .find(|candidate| candidate.is_file())
+    which::which(program).ok()
 }
 
 fn name(command: &Command) -> String {
