@@ -5,7 +5,7 @@
 #   curl -H "Authorization: Bearer TOKEN" -d crash:b1 http://127.0.0.1:9192/api/actions
 #
 # To the server, the host is another machine. So each API request needs the token, and the printed link contains it.
-FROM gcr.io/distroless/cc-debian12:nonroot
+FROM gcr.io/distroless/cc-debian13:nonroot
 ARG TARGETARCH
 COPY --chmod=755 partitura-linux-${TARGETARCH} /partitura
 COPY LICENSE THIRD-PARTY-LICENSES.txt /

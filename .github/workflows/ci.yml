@@ -65,6 +65,25 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --locked --package partitura-cli --package xtask
       - run: target/debug/partitura check broker-dies
+      - run: cargo xtask find
+
+  first-command:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: *install-rust
+      - name: Start the README's first command, and fetch the page
+        run: |
+          cargo xtask serve &
+          until curl --fail --silent --output page.html http://127.0.0.1:8080/; do
+            kill -0 $!
+            sleep 5
+          done
+          grep --quiet 'id="app-wasm"' page.html
 
   advisories:
     runs-on: ubuntu-latest

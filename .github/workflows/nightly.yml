@@ -30,6 +30,20 @@ jobs:
       # Each summary in its output has the commands that replay the failed tests.
       - run: PARTITURA_BROWSER_SWEEPS=all INCIDENTS=300 PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
 
+  browsers:
+    # The name of WebKit's package depends on the release. The runner has Firefox and xvfb.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: *install-rust
+      - uses: ./.github/actions/languages
+      - run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver
+      - run: cargo xtask test browsers
+
   storms:
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -43,10 +43,10 @@ jobs:
     needs: page
     strategy:
       matrix:
-        # A program from an older Linux runs on a newer one.
+        # A program from an older Linux runs on a newer one. The runner's glibc must not be newer than the image's.
         include:
-          - { runner: ubuntu-22.04, name: partitura-linux-amd64 }
-          - { runner: ubuntu-22.04-arm, name: partitura-linux-arm64 }
+          - { runner: ubuntu-24.04, name: partitura-linux-amd64 }
+          - { runner: ubuntu-24.04-arm, name: partitura-linux-arm64 }
           - { runner: macos-latest, name: partitura-macos-arm64 }
           - { runner: windows-latest, name: partitura-windows-amd64.exe }
     runs-on: ${{ matrix.runner }}
