@@ -70,6 +70,33 @@ pub fn is_local_file() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
+/// Whether the page is in a frame of another page.
+pub fn is_framed() -> bool {
+    let parent = window().parent().ok().flatten();
+    parent.is_some_and(|parent| parent != window())
+}
+
+/// Whether the page may move the focus, or scroll something into view. In a frame, both would disturb the page around
+/// it, until the user has come in.
+pub fn has_attention() -> bool {
+    !is_framed() || gloo::utils::document().has_focus().unwrap_or(false)
+}
+
+/// The window's event after something that the page around a frame may have blocked.
+pub const FRAME_BLOCKS: &str = "frame-blocks";
+
+/// Asks the user a question with two answers.
+pub fn confirm(question: &str) -> bool {
+    /// No person answers this fast.
+    const BLOCKED_MS: f64 = 50.0;
+    let asked_ms = now_ms();
+    let is_confirmed = gloo::dialogs::confirm(question);
+    if !is_confirmed && now_ms() - asked_ms < BLOCKED_MS {
+        announce(FRAME_BLOCKS);
+    }
+    is_confirmed
+}
+
 /// Whether the page can go full screen. It cannot on an iPhone, or in an iframe without permission.
 pub fn has_full_screen() -> bool {
     gloo::utils::document().fullscreen_enabled()
@@ -215,6 +242,7 @@ pub fn save(name: &str, media_type: &str, content: impl BlobContents) {
         let _ = link.set_attribute("download", name);
         link.unchecked_into::<HtmlElement>().click();
     }
+    announce(FRAME_BLOCKS);
     Timeout::new(KEEP_MS, move || drop(address)).forget();
 }
 
@@ -231,7 +259,9 @@ pub fn under(event: &MouseEvent) -> (f64, f64) {
 /// Moves the keyboard focus to the element with that id.
 pub fn focus(id: &str) {
     let element = gloo::utils::document().get_element_by_id(id);
-    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok())
+        && has_attention()
+    {
         let _ = element.focus();
     }
 }
@@ -273,7 +303,7 @@ pub fn theme_values() -> impl Fn(&str, &str) -> String {
 
 /// Scrolls no further than is needed to show the element. Nothing moves if it is in view.
 pub fn bring_into_view(node: &NodeRef) {
-    if let Some(element) = node.cast::<Element>() {
+    if let Some(element) = node.cast::<Element>().filter(|_| has_attention()) {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
@@ -282,6 +312,9 @@ pub fn bring_into_view(node: &NodeRef) {
 
 /// Gives an element the keyboard focus, and scrolls nothing.
 pub fn focus_in_place(element: &web_sys::HtmlElement) {
+    if !has_attention() {
+        return;
+    }
     let options = web_sys::FocusOptions::new();
     options.set_prevent_scroll(true);
     _ = element.focus_with_options(&options);

@@ -26,7 +26,7 @@ fn Buttons() -> Html {
         // A preset that fixes a problem stands out.
         let class = if preset.is_remedy() { "strong" } else { "quiet" };
         let number = preset.number();
-        let inner = html! { <><kbd aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.label(run) }</> };
+        let inner = html! { <><kbd translate="no" aria-hidden="true" data-key={number.to_string()}></kbd>{ preset.label(run) }</> };
         let button = button(class, format!("preset-{number}")).title(format!("Key: {number}"));
         let button = button.on(context.callback(move |context, _| press(context, preset)));
         html! { <li key={number}>{ button.html(inner) }</li> }

@@ -177,7 +177,7 @@ async function arrived(parts) {
 }
 
 const TOO_OLD =
-  "This browser is too old: the simulation needs Safari 17, Firefox 125 or Chrome 120. You can still read the lessons.";
+  "This browser is too old: the simulation needs Safari 17.4, Firefox 128 or Chrome 122. You can still read the lessons.";
 
 function explain(error) {
   console.error(error);

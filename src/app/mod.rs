@@ -4,6 +4,7 @@ mod address_bar;
 mod back_bar;
 mod double_tap;
 mod file_field;
+mod frame_banner;
 mod frames;
 mod header;
 mod menus;
@@ -14,7 +15,9 @@ mod paper;
 mod recovery;
 mod shortcuts;
 mod store_banner;
+mod translation;
 
+use crate::board::CardPortal;
 use crate::browser::{announce, handle_panics, reserve_memory};
 use crate::challenge::use_design_saving;
 use crate::class;
@@ -36,7 +39,7 @@ use crate::live::{Connection, RealRecordDialog};
 use crate::practice::Practice;
 use crate::search::SearchDialog;
 use crate::slides::SlideWindow;
-use crate::start::StartPage;
+use crate::start::{StartPage, StartParts};
 use crate::store::{self, use_store_events};
 use address_bar::AddressBar;
 use file_field::FileField;
@@ -56,6 +59,7 @@ const LESSON_BYTES: usize = 32_000_000;
 /// Replaces the loading page by the app.
 pub fn mount() {
     handle_panics();
+    translation::watch();
     store::open();
     // The store may have upgraded what the start page shows.
     announce("progress-changed");
@@ -135,6 +139,8 @@ fn App() -> Html {
             } else if layout.shows_start_page() {
                 <StartPage />
             }
+            // Yew never removes the listeners of a portal, so these two stay mounted.
+            <StartParts /><CardPortal />
             <FileField />
             <Banner />
             <Toast />

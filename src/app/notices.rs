@@ -1,5 +1,6 @@
 //! The toast and the banner.
 
+use super::frame_banner::FrameBanner;
 use super::store_banner::StoreBanner;
 use crate::components::banner::banner;
 use crate::context::Notices;
@@ -42,5 +43,5 @@ pub(super) fn Banner() -> Html {
         let close = dispatch.reduce_mut_callback(|notices| notices.problems = None);
         banner("problems", &problems.title, body, close)
     });
-    html! { <><StoreBanner is_covered={problems.is_some()} />{ problems }</> }
+    html! { <><StoreBanner is_covered={problems.is_some()} />{ problems }<FrameBanner /></> }
 }

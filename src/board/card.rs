@@ -90,7 +90,7 @@ fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
     });
     html! {
         <input class="field" aria-label="Name" value={name.to_owned()} maxlength="40" autocomplete="off"
-            autocapitalize="off" spellcheck="false" data-testid="part-name" {onchange} />
+            autocapitalize="off" autocorrect="off" spellcheck="false" data-testid="part-name" {onchange} />
     }
 }
 

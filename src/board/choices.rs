@@ -60,7 +60,7 @@ fn row(
     };
     html! {
         <div class="board-choice" key={setting.name}>
-            <p>{ *label }if !setting.is_simulator_only() { <code>{ setting.name }</code> }</p>
+            <p>{ *label }if !setting.is_simulator_only() { <code translate="no">{ setting.name }</code> }</p>
             { control }
             if !note.is_empty() { <small>{ note }</small> }
         </div>

@@ -7,7 +7,7 @@ mod connections;
 mod marks;
 mod tools;
 
-pub use marks::BoardMarks;
+pub use marks::{BoardMarks, CardPortal};
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};

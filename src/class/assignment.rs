@@ -1,10 +1,11 @@
 //! A student's page: the parts of an assignment, and *Hand in*.
 
-use crate::browser::save;
+use crate::browser::{is_framed, save};
 use crate::challenge::board_address;
 use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::form::{TextField, note, warning};
+use crate::components::new_tab::new_tab;
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::context::{address, article};
 use crate::site::{FilesMissing, heading, problem, waiting};
@@ -36,7 +37,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
         let name = name.setter();
         let key = work.assignment.clone();
         Callback::from(move |_| {
-            if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
+            if crate::browser::confirm("Forget the guesses and the designs of this assignment?") {
                 store::change(|homework: &mut Homework| homework.begin_again(&key));
                 name.set(String::new());
             }
@@ -73,11 +74,19 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named, work_key }: &Assignmen
         .collect();
     let unfinished = parts.iter().filter(|(is_done, _)| !is_done).count();
     let value = (*name).clone();
+    let work_address = work.assignment.clone();
     // `None` until the student has typed a name.
     let hand_in = StudentSubmission::new(&name, work);
     html! {
         <main class="path">
             { heading("Your assignment") }
+            if is_framed() {
+                <section class="practice-box stack">
+                    <p>{ "Do it in a tab of its own. In this frame, the browser keeps your work apart, and may soon forget it." }</p>
+                    <p>{ new_tab("strong") }</p>
+                    { code_block(&article::address_of(&ClassPage::Assignment(work_address).to_string())) }
+                </section>
+            }
             <p class="practice-lead">{ "Guess at each question: a wrong guess costs nothing. Your last design counts." }</p>
             if is_saved {
                 { note(format!("This browser keeps both. {SAFARI_LIMIT}")) }

@@ -39,7 +39,7 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
                     <h1>{ part.title }</h1>
                     if let Some(id) = part.id { <h2>{ title_of(id) }</h2> }
                     <p>{ part.slide }</p>
-                    <p class="mono" data-testid="address">{ link.split_once("://").map_or(&*link, |(_, rest)| rest) }</p>
+                    <p class="mono" translate="no" data-testid="address">{ link.split_once("://").map_or(&*link, |(_, rest)| rest) }</p>
                     { local_address_warning() }
                 </section>
             </div>

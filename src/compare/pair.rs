@@ -60,7 +60,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
         >
             <header class="side-title">
                 <span class="eyebrow">{ side.name() }</span>
-                <h2 class="mono" title={title.clone()} data-testid={format!("title-{}", side.word())}>{ title }</h2>
+                <h2 class="mono" translate="no" title={title.clone()} data-testid={format!("title-{}", side.word())}>{ title }</h2>
                 { keep.text("Keep only this") }
             </header>
             <SideStatus {side} />

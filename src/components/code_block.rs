@@ -1,6 +1,7 @@
 //! Commands or a file, with a button that copies them.
 
 use super::button::button;
+use super::form::warning;
 use crate::browser::copy_text;
 use web_sys::Element;
 use yew::platform::spawn_local;
@@ -19,7 +20,8 @@ struct CopiedCodeProps {
 /// Renders a block of code with a button that copies it.
 #[partitura_component::component]
 fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
-    let is_copied = use_state(|| false);
+    // `None` before the first try.
+    let is_copied = use_state(|| None);
     let block = use_node_ref();
     let copy = {
         let text = text.clone();
@@ -30,9 +32,11 @@ fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
             let is_copied = is_copied.clone();
             let block = block.cast::<Element>();
             spawn_local(async move {
-                if copy_text(&text).await {
-                    is_copied.set(true);
-                } else if let (Ok(Some(selection)), Some(block)) = (gloo::utils::window().get_selection(), block) {
+                let has_worked = copy_text(&text).await;
+                is_copied.set(Some(has_worked));
+                if !has_worked
+                    && let (Ok(Some(selection)), Some(block)) = (gloo::utils::window().get_selection(), block)
+                {
                     // Without a clipboard, the text is selected for Ctrl+C.
                     let _ = selection.select_all_children(&block);
                 }
@@ -40,9 +44,12 @@ fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
         })
     };
     html! {
-        <div class="code-block">
-            <pre ref={block} tabindex="0">{ text }</pre>
-            { button("quiet", "").on(copy).text(if *is_copied { "Copied" } else { "Copy" }) }
-        </div>
+        <>
+            <div class="code-block">
+                <pre translate="no" ref={block} tabindex="0">{ text }</pre>
+                { button("quiet", "").on(copy).text(if *is_copied == Some(true) { "Copied" } else { "Copy" }) }
+            </div>
+            if *is_copied == Some(false) { { warning("Copying is blocked here. The text is selected, so copy it yourself.") } }
+        </>
     }
 }

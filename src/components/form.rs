@@ -55,8 +55,10 @@ pub fn TextField(props: &FieldProps) -> Html {
             />
         },
         None => html! {
+            // Most of these hold a key, a setting or a name.
             <input
                 class="field"
+                autocorrect="off"
                 data-field={name}
                 maxlength={max_length}
                 placeholder={props.placeholder}

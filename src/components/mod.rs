@@ -13,6 +13,7 @@ pub mod header;
 pub mod icon;
 pub mod menu;
 pub mod metric;
+pub mod new_tab;
 pub mod printing;
 pub mod record_chip;
 pub mod size;

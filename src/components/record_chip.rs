@@ -28,6 +28,7 @@ pub fn RecordChip(props: &RecordChipProps) -> Html {
     html! {
         <i
             class={classes!("record-chip", props.mark.colour.class(), props.round.then_some("round"))}
+            translate="no"
             title={props.title.clone()}
             aria-hidden={props.decorative.then_some("true")}
         >

@@ -106,6 +106,7 @@ impl Component for Term {
                 <span
                     ref={self.word.clone()}
                     class={if props.code { "term mono" } else { "term" }}
+                    translate={props.code.then_some("no")}
                     role="button"
                     tabindex="0"
                     aria-describedby={self.tooltip_position.map(|_| self.id.clone())}

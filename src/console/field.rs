@@ -91,6 +91,7 @@ pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProp
                 aria-label="Command"
                 autocapitalize="off"
                 autocomplete="off"
+                autocorrect="off"
                 spellcheck="false"
                 placeholder={prompt.hint()}
                 onkeydown={move |event| _ = onkeydown.emit(event)}

@@ -7,10 +7,11 @@ mod state;
 
 use crate::context::{Pace, RunContext, address, files, use_run};
 use field::CommandField;
-use gloo::file::futures::read_as_text;
+use gloo::file::futures::read_as_bytes;
 use header::ConsoleHeader;
 use output::ConsoleOutput;
 use partitura_console::DroppedFile;
+use partitura_format::decode_lossy;
 use partitura_lesson::Speed;
 use partitura_run::intent::Intent;
 use state::{ConsoleMsg, ConsoleState};
@@ -90,7 +91,7 @@ pub fn Console() -> Html {
             {ondrop}
         >
             <ConsoleHeader {prompt} {topic} is_large={state.is_large} send={&send} />
-            <div class="console-screen" ref={&state.screen} onclick={send.reform(|_| ConsoleMsg::ScreenClicked)}>
+            <div class="console-screen" translate="no" ref={&state.screen} onclick={send.reform(|_| ConsoleMsg::ScreenClicked)}>
                 <ConsoleOutput {parts} />
                 <CommandField {prompt} field={state.field.clone()} send={&send} />
             </div>
@@ -124,9 +125,8 @@ fn read_dropped_files(event: &DragEvent, send: &Callback<ConsoleMsg>) {
             let content = if file.size() > DroppedFile::MAX_BYTES {
                 DroppedFile::TooLarge
             } else {
-                read_as_text(file)
-                    .await
-                    .map_or(DroppedFile::Unreadable, DroppedFile::Text)
+                let bytes = read_as_bytes(file).await;
+                bytes.map_or(DroppedFile::Unreadable, |bytes| DroppedFile::Text(decode_lossy(&bytes)))
             };
             send.emit(ConsoleMsg::File(file.name(), content));
         }

@@ -12,7 +12,7 @@ pub struct ConsoleOutputProps {
 #[partitura_component::component]
 pub fn ConsoleOutput(props: &ConsoleOutputProps) -> Html {
     html! {
-        <pre class="console-output" role="log" aria-label="Output" tabindex="0">
+        <pre translate="no" class="console-output" role="log" aria-label="Output" tabindex="0">
             for part in props.parts.iter() {
                 <span key={part.number} class={class_of(part.kind)}>{ AttrValue::from(part.text.clone()) }</span>
             }

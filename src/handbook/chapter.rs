@@ -1,7 +1,7 @@
 //! Renders a chapter with the list of its headings, and links to related lesson steps below each heading.
 
 use super::files::ChapterFiles;
-use crate::browser::focus;
+use crate::browser::{focus, is_framed};
 use crate::components::icon::{Icon, icon_svg};
 use crate::context::article;
 use gloo::utils::{document, window};
@@ -74,6 +74,10 @@ fn element_id(address: &HandbookAddress) -> String {
 fn show_heading(address: &HandbookAddress) {
     focus(&element_id(address));
     match document().get_element_by_id(&element_id(address)) {
+        // Scrolling into view would scroll the page around a frame, too.
+        Some(heading) if !address.heading.is_empty() && is_framed() => {
+            window().scroll_by_with_x_and_y(0.0, heading.get_bounding_client_rect().top());
+        }
         Some(heading) if !address.heading.is_empty() => heading.scroll_into_view(),
         _ => window().scroll_to_with_x_and_y(0.0, 0.0),
     }

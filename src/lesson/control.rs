@@ -110,6 +110,7 @@ fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
                     class="field"
                     autocomplete="off"
                     autocapitalize="off"
+                    autocorrect="off"
                     spellcheck="false"
                     enterkeyhint="send"
                     maxlength={MAX_KEY_BYTES.to_string()}

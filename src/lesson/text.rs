@@ -51,7 +51,7 @@ pub fn LessonText() -> Html {
 
 fn start_again(context: &RunContext, click: &MouseEvent) {
     // The second half of a double click on Back lands on this button.
-    if click.detail() <= 1 && gloo::dialogs::confirm("Forget your guesses in this lesson, and start it again?") {
+    if click.detail() <= 1 && crate::browser::confirm("Forget your guesses in this lesson, and start it again?") {
         context.change(|page| page.playback.forget_guesses());
     }
 }
@@ -318,7 +318,7 @@ fn navigation(shown: &LessonTextModel, is_last: bool) -> Html {
         let on_intent = shown.on_intent.clone();
         let show = Callback::from(move |_| {
             // Only a first answer counts.
-            if !is_homework || gloo::dialogs::confirm("Show the answer? You can then no longer guess.") {
+            if !is_homework || crate::browser::confirm("Show the answer? You can then no longer guess.") {
                 on_intent.emit(Intent::Answer(GivenAnswer::Pass));
             }
         });
@@ -407,7 +407,7 @@ fn unbroken(title: &str) -> String {
 fn span(span: &Span, glossary: &Glossary) -> Html {
     match span {
         Span::Text(content) => html! { content.clone() },
-        Span::Code(code) => html! { <code>{ code.clone() }</code> },
+        Span::Code(code) => html! { <code translate="no">{ code.clone() }</code> },
         Span::Emphasis(content) => html! { <strong>{ content.clone() }</strong> },
         Span::Term { term, shown } => match glossary.get(term) {
             // A static article has no script that could open the tooltip.
@@ -447,7 +447,7 @@ pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<GivenAnswer
                         <li>
                             { button("answer", format!("answer-{}", index + 1))
                                 .on(on_answer.reform(move |_| GivenAnswer::Choice(index)))
-                                .html(html! { <><span>{ prose(&choice.answer, glossary) }</span><kbd aria-hidden="true">{ index + 1 }</kbd></> }) }
+                                .html(html! { <><span>{ prose(&choice.answer, glossary) }</span><kbd translate="no" aria-hidden="true">{ index + 1 }</kbd></> }) }
                         </li>
                     };
                     html! { <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol> }

@@ -81,13 +81,13 @@ pub fn LiveBar() -> Html {
                     </b>
                 }
                 if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }
-                if let Some(bootstrap) = bootstrap { <code title="bootstrap.servers">{ bootstrap }</code> }
+                if let Some(bootstrap) = bootstrap { <code translate="no" title="bootstrap.servers">{ bootstrap }</code> }
             </div>
             if is_waiting && let Some(bootstrap) = bootstrap {
                 <section class="live-waiting" data-testid="live-waiting">
                     <h2>{ "The brokers wait for your first topic" }</h2>
                     <p>{ "Connect any Kafka client to" }</p>
-                    <code>{ format!("bootstrap.servers={bootstrap}") }</code>
+                    <code translate="no">{ format!("bootstrap.servers={bootstrap}") }</code>
                     <p>{ "The picture begins when it creates a topic of at most 128 partitions, or writes to one." }</p>
                 </section>
             }

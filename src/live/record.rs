@@ -74,7 +74,7 @@ fn row(name: &str, bytes: Option<&Bytes>) -> Html {
     html! {
         <>
             <dt>{ name }<small>{ bytes.map(about).unwrap_or_default() }</small></dt>
-            <dd><pre>{ bytes.map_or("null", content) }</pre></dd>
+            <dd><pre translate="no">{ bytes.map_or("null", content) }</pre></dd>
         </>
     }
 }

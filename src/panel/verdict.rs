@@ -31,7 +31,7 @@ pub(super) fn VerdictPanel() -> Html {
             { for verdict.lines.iter().filter(|line| !line.records.is_empty()).map(|line| list(&context, line)) }
             <p class="verdict-note">
                 { "Click a broker for a fault. Your clients have their own settings. To change the cluster, use an \
-                   admin client, or start the server with " }<code>{ "--set NAME=VALUE" }</code>{ "." }
+                   admin client, or start the server with " }<code translate="no">{ "--set NAME=VALUE" }</code>{ "." }
             </p>
         </div>
     }
@@ -97,7 +97,7 @@ fn record(context: &RunContext, record: &VerdictRecord) -> Html {
             <button type="button" title="Show its value" disabled={content.is_none()} {onclick}>
                 if let Some(mark) = record.mark.clone() { <RecordChip {mark} round=true /> } else { <span /> }
                 <span class="ledger-what"><strong>{ &record.key }</strong></span>
-                <span class="mono">{ &record.location }</span>
+                <span class="mono" translate="no">{ &record.location }</span>
             </button>
             { record.lost_by.map(why) }
         </li>

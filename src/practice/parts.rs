@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// Renders a text, with Kafka names between backticks as inline code.
 pub fn prose(text: &str) -> Html {
     let span = |span| match span {
-        Span::Code(name) => html! { <code>{ name }</code> },
+        Span::Code(name) => html! { <code translate="no">{ name }</code> },
         Span::Text(shown) | Span::Emphasis(shown) | Span::Term { shown, .. } => shown.into(),
     };
     practice::prose(text).0.into_iter().map(span).collect()

@@ -33,7 +33,7 @@ pub fn Points(
                 <input
                     ref={node} type="checkbox" checked={made.0[index]} onchange={on_change.reform(move |_| toggled)}
                 />
-                <span>{ prose(text) }</span><kbd aria-hidden="true">{ index + 1 }</kbd>
+                <span>{ prose(text) }</span><kbd translate="no" aria-hidden="true">{ index + 1 }</kbd>
             </label>
         }
     };

@@ -53,7 +53,7 @@ pub fn ShortcutButton(props: &ShortcutProps) -> Html {
             onclick={&props.onclick}
         >
             { props.text }
-            <kbd aria-hidden="true">{ props.shortcut }</kbd>
+            <kbd translate="no" aria-hidden="true">{ props.shortcut }</kbd>
         </@>
     }
 }

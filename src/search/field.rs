@@ -77,6 +77,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
                 placeholder="Search: hot key, DLQ, ISR, outbox …"
                 autocomplete="off"
                 autocapitalize="none"
+                autocorrect="off"
                 spellcheck="false"
                 enterkeyhint="go"
                 data-testid="search"

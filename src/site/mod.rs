@@ -5,6 +5,7 @@ pub mod frame;
 
 pub use frame::{SiteFrame, SiteSection};
 
+use crate::browser::focus_in_place;
 use gloo::utils::window;
 use web_sys::HtmlElement;
 use yew::html::ChildrenProps;
@@ -19,7 +20,7 @@ pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
     use_effect_with(content, move |_| {
         window().scroll_to_with_x_and_y(0.0, 0.0);
         if let Some(element) = element.cast::<HtmlElement>() {
-            let _ = element.focus();
+            focus_in_place(&element);
         }
     });
     first

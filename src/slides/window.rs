@@ -100,6 +100,8 @@ fn only_point(event: &Event) {
     if is_within(event, ".slide .drawing-things") {
         event.prevent_default();
         event.stop_propagation();
+        // That has also cancelled the change of focus, which gives a frame the keyboard.
+        _ = window().focus();
     }
 }
 

@@ -18,7 +18,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Url};
 use yew::prelude::*;
 
-/// Adds click handlers to the static page, and renders the app's parts into its placeholders.
+/// Adds click handlers to the static page.
 #[partitura_component::component]
 pub fn StartPage() -> Html {
     let context = use_run(Pace::Still);
@@ -41,7 +41,22 @@ pub fn StartPage() -> Html {
             sizing::open_without_run(&context);
         }
     });
-    let portal = |id, part| document().get_element_by_id(id).map(|host| create_portal(part, host));
+    Html::default()
+}
+
+/// Renders the app's parts into the placeholders of the static page, while that is shown.
+#[partitura_component::component]
+pub fn StartParts() -> Html {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let visit = page.counts.focus_changes;
+    let portal = |id, part: Html| {
+        let host = document().get_element_by_id(id)?;
+        Some(create_portal(
+            html! { if page.layout.shows_start_page() { { part } } },
+            host,
+        ))
+    };
     html! {
         <>
             { portal("search", html! { <StartSearch key={visit} /> }) }

@@ -18,7 +18,7 @@ pub fn save_progress() {
 pub fn load_progress(text: &str) -> Result<bool, String> {
     let loaded = ProgressFile::parse(text).map_err(|error| error.to_string())?;
     LOCAL.with_borrow_mut(Store::sync);
-    if LOCAL.with_borrow(ProgressFile::replaces_something_in) && !gloo::dialogs::confirm(QUESTION) {
+    if LOCAL.with_borrow(ProgressFile::replaces_something_in) && !crate::browser::confirm(QUESTION) {
         return Ok(false);
     }
     LOCAL.with_borrow_mut(|store| loaded.load_into(store));

@@ -57,13 +57,14 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
                             placeholder={EXAMPLE}
                             autocomplete="off"
                             autocapitalize="off"
+                            autocorrect="off"
                             spellcheck="false"
                             data-testid="condition"
                         />
                     </label>
                     <button type="submit" class="quiet">{ "Run" }</button>
                 </form>
-                <p>{ "More examples: " }<code>{ "lag P0 = 0" }</code>{ ", " }<code>{ "lost > 0" }</code>{ ", " }<code>{ "sent >= 500" }</code></p>
+                <p>{ "More examples: " }<code translate="no">{ "lag P0 = 0" }</code>{ ", " }<code translate="no">{ "lost > 0" }</code>{ ", " }<code translate="no">{ "sent >= 500" }</code></p>
             </div>
         </div>
     }

@@ -3,8 +3,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { lostRecords } from "./scenes.mjs";
 import { HOT, openFlow } from "./flow.mjs";
+import { lostRecords } from "./scenes.mjs";
 import { expect, frames, id, open, openInBrokers, playInRealTime, test } from "./support.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -85,7 +85,8 @@ test("an exported flow has its lanes, its keys and its named records, also while
 test("an exported comparison has both titles, and says which run has lost nothing", async ({ page }) => {
   await open(page, `./${lostRecords}`);
   const { texts } = await exportPicture(page, ORANGE);
-  for (const text of [/acks ?= ?1/, /acks ?= ?all/, /No acknowledged record is lost/]) expect(texts.join("\n")).toMatch(text);
+  for (const text of [/acks ?= ?1/, /acks ?= ?all/, /No acknowledged record is lost/])
+    expect(texts.join("\n")).toMatch(text);
 });
 
 test("picture, step and metrics print on one page, dark on white", async ({ page }) => {

@@ -251,7 +251,13 @@ const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [
 const ACTIONS = [
   [30, () => click(CONTROLS)],
   [10, () => click("[role=tab], [data-testid^=view-], [data-testid=lab]")],
-  [6, () => click("[data-testid=workbench], .presets button, :is(.stage-tabs, .stage-controls, .stage-foot, .fixes) button, .attempt")],
+  [
+    6,
+    () =>
+      click(
+        "[data-testid=workbench], .presets button, :is(.stage-tabs, .stage-controls, .stage-foot, .fixes) button, .attempt",
+      ),
+  ],
   [
     14,
     async () => {
@@ -404,7 +410,7 @@ const isOver = () => (endMs ? Date.now() >= endMs : counts.actions >= Number(amo
 
 /** Makes 50 of these actions. `after` follows each one. */
 async function act(actions, after) {
-  for (let done = 0; done < 50 && !isOver(); ) {
+  for (let done = 0; done < 50 && !isOver();) {
     const did = await inTime(pick(actions)());
     if (!did && ++counts.missed) continue;
     recent.push(did);

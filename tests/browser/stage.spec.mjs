@@ -68,7 +68,8 @@ test("a coach builds an example, compares its fixes, and shares them", async ({ 
   await page.setViewportSize(DESKTOP);
   await visit(page, STAGE);
   await type(page, "topic-name", "clicks");
-  for (const [index, name] of ["nike-lebron", "adidas", "<b>puma"].entries()) await type(page, `key-name-${index + 1}`, name);
+  for (const [index, name] of ["nike-lebron", "adidas", "<b>puma"].entries())
+    await type(page, `key-name-${index + 1}`, name);
   await press(page, "key-name-4", "remove-key", "partitions-more", "partitions-more", "partitions-more");
   await id(page, "tail").fill("6");
   await id(page, "rate-1").fill("30");
@@ -91,7 +92,8 @@ test("a coach builds an example, compares its fixes, and shares them", async ({ 
   await expect(rows).toHaveText(table);
   await expect(id(page, "topic-name")).toHaveValue("clicks");
   await expect(id(page, "key-name-3")).toHaveValue("<b>puma");
-  for (const [name, text] of Object.entries({ partitions: "6", salts: "8" })) await expect(id(page, name)).toHaveText(text);
+  for (const [name, text] of Object.entries({ partitions: "6", salts: "8" }))
+    await expect(id(page, name)).toHaveText(text);
 });
 
 test("a lecturer steps through a failover and a retry with a remote control, and the link keeps the slide", async ({
@@ -104,7 +106,8 @@ test("a lecturer steps through a failover and a retry with a remote control, and
   await says(page, /now leads P0, and \d+ acknowledged records? (is|are) lost/);
   await press(page, "start-again");
   await page.keyboard.press("4");
-  for (const headline of ["runs out", "leaves the ISR", "The controller elects"]) await step(page, "PageDown", headline);
+  for (const headline of ["runs out", "leaves the ISR", "The controller elects"])
+    await step(page, "PageDown", headline);
   await step(page, "PageUp", "leaves the ISR");
   await pass(page, 2_000);
   await reopen(page);

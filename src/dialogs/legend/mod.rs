@@ -68,9 +68,14 @@ pub fn Legend() -> Html {
         };
         row(sample, &meaning)
     });
-    let keys = KEYS
-        .iter()
-        .map(|(keys, meaning)| row(keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }).collect(), meaning));
+    let keys = KEYS.iter().map(|(keys, meaning)| {
+        row(
+            keys.iter()
+                .map(|key| html! { <kbd translate="no">{ *key }</kbd> })
+                .collect(),
+            meaning,
+        )
+    });
     html! {
         <Dialog title="Legend" id="help-dialog" on_close={dispatch.reduce_mut_callback(|state| state.is_open = false)}>
             <dl class="marks-explained">{ for marks }</dl>

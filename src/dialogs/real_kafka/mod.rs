@@ -59,7 +59,7 @@ pub fn RealKafkaDialog() -> Html {
     html! {
         <Dialog title="Export to a real Kafka" class="real-kafka" id="real-kafka" {on_close}>
             <p>
-                { "Put the files into one folder, and run " }<code>{ "docker compose up" }</code>
+                { "Put the files into one folder, and run " }<code translate="no">{ "docker compose up" }</code>
                 { " there. Comments say what your application must do itself." }
             </p>
             <div class="real-kafka-parts">

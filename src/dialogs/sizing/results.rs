@@ -86,7 +86,7 @@ fn exact(size: &ClusterSize) -> Html {
             <li>
                 <b>{ step.name }</b><b>{ step.value }</b>
                 <span>{ step.words }</span>
-                <code>{ step.numbers }</code>
+                <code translate="no">{ step.numbers }</code>
             </li>
         }
     };
@@ -103,7 +103,7 @@ fn exact(size: &ClusterSize) -> Html {
 }
 
 fn whiteboard(size: &ClusterSize) -> Html {
-    let line = |step: WhiteboardStep| html! { <li><code>{ step.write }</code><q>{ step.say }</q></li> };
+    let line = |step: WhiteboardStep| html! { <li><code translate="no">{ step.write }</code><q>{ step.say }</q></li> };
     html! {
         <>
             <ol class="sizing-board">{ for size.whiteboard().into_iter().map(line) }</ol>

@@ -149,7 +149,7 @@ impl Fields<'_> {
                 // The run has to be played again without that action.
                 editor.replay();
             }));
-            html! { <li><small>{ seconds(entry.at_us) }</small><code>{ &entry.text }</code>{ remove.text("×") }</li> }
+            html! { <li><small>{ seconds(entry.at_us) }</small><code translate="no">{ &entry.text }</code>{ remove.text("×") }</li> }
         };
         let content = match script.is_empty() {
             true => note("All that you do to the cluster is listed here."),

@@ -150,7 +150,7 @@ impl EditorHandle {
             "Delete the draft “{}”? Files that you saved stay.",
             stored.draft.title()
         );
-        if gloo::dialogs::confirm(&question) {
+        if crate::browser::confirm(&question) {
             store::change(|drafts: &mut Drafts| drafts.remove(&stored));
             // A later change of the run must not bring the draft back.
             self.update(|state| state.followed = None);

@@ -109,7 +109,7 @@ fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
                 title="Change this setting"
                 onclick={props.on_setting.reform(move |_| name)}
             >
-                <code>{ name }</code><b class="mono">{ value }</b>
+                <code translate="no">{ name }</code><b class="mono">{ value }</b>
             </button>
         })
     });
@@ -117,7 +117,7 @@ fn cause_item(cause: &Cause, first: bool, props: &WhyProps) -> Html {
         <li key={cause.id}>
             if first { <h2>{ &cause.sentence }</h2> } else { <p>{ &cause.sentence }</p> }
             if let Some((sentence, command)) = remedy {
-                <p class="remedy" data-testid="why-right">{ sentence }{ " " }<code>{ command }</code></p>
+                <p class="remedy" data-testid="why-right">{ sentence }{ " " }<code translate="no">{ command }</code></p>
             }
             <p class="facts">
                 <button

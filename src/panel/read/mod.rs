@@ -143,7 +143,7 @@ fn row(row: &ReadRow, shown: &ReadPanelModel) -> Html {
             </button>
             <div class="read-text">
                 <p class="read-head">
-                    <span class="read-body">{ row.text.clone() }</span><span class="mono">{ row.source.clone() }</span>
+                    <span class="read-body">{ row.text.clone() }</span><span class="mono" translate="no">{ row.source.clone() }</span>
                 </p>
                 if with_subject || row.after.is_some() {
                     <p class="read-note">

@@ -85,6 +85,7 @@ impl Component for OwnKeys {
                     <textarea
                         class="field mono"
                         rows="4"
+                        autocorrect="off"
                         spellcheck="false"
                         autocapitalize="off"
                         data-testid="own-keys"

@@ -262,6 +262,8 @@ impl SettingRow {
                 type="text"
                 inputmode={if numeric { "decimal" } else { "text" }}
                 autocomplete="off"
+                autocorrect="off"
+                autocapitalize="off"
                 spellcheck="false"
                 placeholder={example_of(setting).or(is_optional.then_some("not set"))}
                 data-testid={id.to_owned()}
@@ -379,7 +381,7 @@ impl SettingRow {
                 if let Some(percent) = hot {
                     <div class="setting-line">
                         <span class="setting-note">{ "share of all records" }</span>
-                        <span class="mono setting-unit">{ percent.to_owned() }{ " %" }</span>
+                        <span class="mono setting-unit" translate="no">{ percent.to_owned() }{ " %" }</span>
                     </div>
                     { self.slider(ctx, PERCENT, percent.parse().unwrap_or(0), |n| format!("hot:{n}")) }
                 }
@@ -413,7 +415,7 @@ pub(super) fn sides(differs: Option<&Difference>, on_alike: &Callback<(&'static 
             <div>
                 <dt>{ side.word() }</dt>
                 <dd>
-                    <span class="mono" title={value.to_owned()}>{ shortened(value, 26) }</span>
+                    <span class="mono" translate="no" title={value.to_owned()}>{ shortened(value, 26) }</span>
                     <button
                         type="button"
                         title={label.clone()}

@@ -39,6 +39,8 @@ pub(super) fn field(query: &str, found: Option<usize>, on_query: &Callback<Strin
                 placeholder="Search all settings"
                 aria-label="Search all settings"
                 autocomplete="off"
+                autocorrect="off"
+                autocapitalize="off"
                 spellcheck="false"
                 data-testid={FIELD}
                 value={query.to_owned()}

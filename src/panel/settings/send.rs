@@ -115,6 +115,7 @@ impl Component for SendForm {
                             type="text"
                             placeholder="no key"
                             autocomplete="off"
+                            autocorrect="off"
                             spellcheck="false"
                             autocapitalize="off"
                             data-testid="send-key"
@@ -134,7 +135,7 @@ impl Component for SendForm {
                         />
                     </label>
                 </div>
-                <p class="computed mono" data-testid="send-computed">{ self.computation(ctx.props()) }</p>
+                <p class="computed mono" translate="no" data-testid="send-computed">{ self.computation(ctx.props()) }</p>
                 if let Some(stale) = &ctx.props().stale { <p class="field-problem" data-testid="send-stale">{ stale }</p> }
                 if let Some(problem) = &problem { <p class="field-problem" role="alert">{ problem.clone() }</p> }
                 <div class="form-foot">

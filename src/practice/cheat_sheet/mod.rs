@@ -66,7 +66,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
                 <span class="on-screen">{ "Each line opens the run that shows it." }</span>
                 <span class="on-paper">
                     { "To see a line happen, add its grey name to " }
-                    <code>{ format!("{site_url}{}", CheatSheet::link("")) }</code>
+                    <code translate="no">{ format!("{site_url}{}", CheatSheet::link("")) }</code>
                 </span>
             </p>
             <div class="practice-buttons on-screen">{ crate::site::print_button() }</div>

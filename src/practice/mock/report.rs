@@ -8,10 +8,15 @@ use crate::context::article;
 use crate::practice::parts::prose;
 use crate::site::{heading, print_button};
 use crate::store;
+use gloo::events::EventListener;
 use partitura_exam::{MockInterview, MockReport, MockRuns, RUBRIC, ReportLine, title_of};
 use partitura_format::counted;
 use partitura_handbook::lesson_address;
 use partitura_lesson::practice::PracticePage;
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// The number of things to improve that the report begins with.
@@ -85,7 +90,27 @@ pub(super) fn view(interview: &MockInterview, runs: &MockRuns, report: &MockRepo
 
 /// Renders a part of the report that is closed on the screen, and open on paper.
 fn fold(title: &str, body: Html) -> Html {
-    html! { <details class="mock-fold"><summary>{ title }</summary>{ body }</details> }
+    html! { <Fold><summary>{ title }</summary>{ body }</Fold> }
+}
+
+#[partitura_component::component]
+fn Fold(props: &ChildrenProps) -> Html {
+    let details = use_node_ref();
+    use_effect_with(details.clone(), |details| {
+        let details = details.cast::<Element>();
+        let was_open = Rc::new(Cell::new(false));
+        let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
+            let (details, was_open) = (details.clone(), was_open.clone());
+            EventListener::new(&gloo::utils::window(), event, move |_| {
+                let Some(details) = &details else { return };
+                let is_open = details.has_attribute("open");
+                _ = details.toggle_attribute_with_force("open", is_printing || was_open.get());
+                was_open.set(is_open);
+            })
+        });
+        move || drop(listeners)
+    });
+    html! { <details class="mock-fold" ref={details}>{ props.children.clone() }</details> }
 }
 
 fn bullets(sentences: &[String]) -> Html {
@@ -106,7 +131,7 @@ pub(super) fn rubric() -> Html {
 
 pub(super) fn new_interview() -> Html {
     let forget = Callback::from(|_| {
-        if gloo::dialogs::confirm("Delete this interview, and start a new one? A link to its report keeps working.") {
+        if crate::browser::confirm("Delete this interview, and start a new one? A link to its report keeps working.") {
             store::change(|stored| *stored = None::<MockInterview>);
         }
     });

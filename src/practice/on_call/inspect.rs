@@ -76,10 +76,10 @@ fn Console(InspectorProps { run }: &InspectorProps) -> Html {
             <form {onsubmit}>
                 <label>
                     { "Each command runs on a fresh copy of the cluster. Enter runs it." }
-                    <input class="field" ref={field} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" />
+                    <input class="field" ref={field} placeholder={EXAMPLE} autocapitalize="off" autocorrect="off" spellcheck="false" />
                 </label>
             </form>
-            if let Some(printed) = &*printed { <pre tabindex="0" role="log" aria-label="Output">{ printed }</pre> }
+            if let Some(printed) = &*printed { <pre translate="no" tabindex="0" role="log" aria-label="Output">{ printed }</pre> }
         </details>
     }
 }

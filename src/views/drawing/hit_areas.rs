@@ -209,7 +209,9 @@ fn Area(props: &AreaProps) -> Html {
     // While the run plays, the label is renewed only with each `label_revision`, so that a screen reader is not
     // flooded. In a pause there is no revision, and the label is always current.
     let throttled_label = use_memo(props.label_revision, |revision| revision.map(|_| current_label()));
-    let [x, y, width, height] = [hotspot.rect.x, hotspot.rect.y, hotspot.rect.w, hotspot.rect.h].map(px);
+    // In a small window, a layout can leave an element less than no room. SVG refuses a negative size.
+    let rect = hotspot.rect;
+    let [x, y, width, height] = [rect.x, rect.y, rect.w.max(0.0), rect.h.max(0.0)].map(px);
     html! {
         <rect
             {x} {y} {width} {height}

@@ -84,6 +84,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
                     aria-label="A key: see where it goes"
                     autocomplete="off"
                     autocapitalize="off"
+                    autocorrect="off"
                     spellcheck="false"
                     maxlength="200"
                     value={key.clone()}

@@ -214,7 +214,7 @@ fn table(
     html! {
         <section class="groups-table" data-testid={format!("groups-{id}")}>
             <div class="groups-bar">
-                <h3 class="mono">{ command }</h3>
+                <h3 class="mono" translate="no">{ command }</h3>
                 { copy.text("Copy") }
             </div>
             if let Some(warning) = &printed.warning { <p class="mono warn">{ warning }</p> }

@@ -33,6 +33,8 @@ impl Explorer {
                         class="field"
                         type="search"
                         autocomplete="off"
+                        autocorrect="off"
+                        autocapitalize="off"
                         spellcheck="false"
                         aria-label="Find a client"
                         placeholder="Find yours: python, sarama, …"
@@ -62,7 +64,7 @@ fn partition_row(row: &ClientPartitionRow, is_open: bool) -> Html {
         <details key={row.partition.clone()} {class} open={is_open}>
             <summary>
                 { icon_svg(Icon::Chevron) }
-                <b class="mono">{ &row.partition }</b>
+                <b class="mono" translate="no">{ &row.partition }</b>
                 <span>
                     { &row.client_names }
                     if row.is_javas { <small>{ "where Java’s client puts it" }</small> }
@@ -78,7 +80,7 @@ fn client(row: &ClientRow) -> Html {
         <li>
             <b>{ row.name }</b>{ " " }{ &row.version }
             if row.is_default { <i>{ "default" }</i> }
-            <code>{ row.setting }</code>
+            <code translate="no">{ row.setting }</code>
             <small>{ &row.how }</small>
         </li>
     }
@@ -94,7 +96,7 @@ fn one_topic_part(n: u32) -> Html {
         ..
     } = one_topic(n);
     let remedy = |setting: Option<&'static str>| match setting {
-        Some(setting) => html! { <code>{ setting }</code> },
+        Some(setting) => html! { <code translate="no">{ setting }</code> },
         None => html! { "no setting: choose the partition yourself" },
     };
     html! {
@@ -128,7 +130,7 @@ fn one_group_part() -> Html {
             <p>{ consumer_groups::ABOUT_REFUSAL }</p>
             <dl>{ for by_assignor().into_iter().map(|(assignor, members)| {
                 let names: Vec<&str> = members.iter().map(|member| member.name).collect();
-                html! { <><dt><code>{ assignor }</code></dt><dd>{ names.join(", ") }</dd></> }
+                html! { <><dt><code translate="no">{ assignor }</code></dt><dd>{ names.join(", ") }</dd></> }
             }) }</dl>
             <p>{ consumer_groups::ABOUT_NEW_PROTOCOL }</p>
             <p>{ "What a refused client reports:" }</p>

@@ -31,13 +31,13 @@ pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html
     html! {
         <>
             if let Some(refusal) = &data.refusal {
-                { alert("keys-problem", html! { <>{ refusal.reason() }<br /><code>{ &refusal.line.excerpt }</code></> }) }
+                { alert("keys-problem", html! { <>{ refusal.reason() }<br /><code translate="no">{ &refusal.line.excerpt }</code></> }) }
             }
             if !data.first_records.is_empty() {
                 <h3 class="keys-title">{ "How the first records were read" }</h3>
                 <dl class="keys-first" data-testid="keys-first">
                     { for data.first_records.iter().map(|record| html! {
-                        <><dt class="mono">{ &record.line }</dt><dd>{ &record.reading }</dd></>
+                        <><dt class="mono" translate="no">{ &record.line }</dt><dd>{ &record.reading }</dd></>
                     }) }
                 </dl>
             }

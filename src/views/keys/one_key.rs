@@ -35,6 +35,7 @@ impl Explorer {
                             class="field mono"
                             type="text"
                             autocomplete="off"
+                            autocorrect="off"
                             spellcheck="false"
                             autocapitalize="off"
                             data-testid="keys-key"
@@ -101,7 +102,7 @@ impl Explorer {
         let more = all.saturating_sub(SHOWN);
         let glyph = |glyph: steps::Glyph| {
             let class = if glyph.hex.len() > 1 { "wide" } else { "" };
-            html! { <li {class}><b>{ glyph.shown }</b><span class="mono">{ glyph.hex.join(" ") }</span></li> }
+            html! { <li {class}><b>{ glyph.shown }</b><span class="mono" translate="no">{ glyph.hex.join(" ") }</span></li> }
         };
         // Only a key given as raw bytes can start with a Schema Registry id.
         let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
@@ -129,7 +130,7 @@ impl Explorer {
                 </li>
                 <li>
                     <p class="keys-what">{ "murmur2" }<small>{ "seed 0x9747b28c" }</small></p>
-                    <p class="mono keys-value">
+                    <p class="mono keys-value" translate="no">
                         <span data-testid="keys-hash" data-value={hash.to_string()}>{ signed(hash) }</span>
                         <small>{ word(hash.cast_unsigned()) }</small>
                     </p>
@@ -139,7 +140,7 @@ impl Explorer {
                         { "toPositive" }
                         <small>{ if hash < 0 { "without the sign bit" } else { "already positive" } }</small>
                     </p>
-                    <p class="mono keys-value">
+                    <p class="mono keys-value" translate="no">
                         <span>{ grouped(u64::from(positive)) }</span><small>{ word(positive) }</small>
                     </p>
                 </li>

@@ -87,7 +87,7 @@ impl Explorer {
             <div class="keys-progress" role="status">
                 <progress max={whole.max(1).to_string()} value={done.to_string()} aria-label="Progress"></progress>
                 <p>
-                    <span class="mono">
+                    <span class="mono" translate="no">
                         { format!("{} of {}, {}", bytes_down(done), bytes_down(whole), counted(rows, "row")) }
                     </span>
                     { button("quiet", "").on(ctx.link().callback(|_| ExplorerMsg::Stop)).text("Stop") }
@@ -163,6 +163,7 @@ impl Explorer {
                         <input
                             class="field mono"
                             type="text"
+                            autocorrect="off"
                             spellcheck="false"
                             autocapitalize="off"
                             autocomplete="off"
@@ -314,6 +315,7 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
             <textarea
                 class="field mono"
                 rows="5"
+                autocorrect="off"
                 spellcheck="false"
                 autocapitalize="off"
                 data-testid="keys-paste"
@@ -331,7 +333,10 @@ fn summary(own: &ImportedData) -> Html {
     let bad = &own.import.bad;
     let rows = bad.shown().iter().map(|row| {
         let line = TableCell::new(format!("line {}", grouped(row.line))).class("mono");
-        TableRow::new([line, TableCell::new(html! { <code>{ &row.excerpt }</code> })])
+        TableRow::new([
+            line,
+            TableCell::new(html! { <code translate="no">{ &row.excerpt }</code> }),
+        ])
     });
     html! {
         <>

@@ -151,10 +151,10 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
             data-testid={format!("keys-P{index}")}
         >
             <span class="keys-p">{ "P" }{ index }</span>
-            <span class="mono keys-share">{ &row.share }</span>
+            <span class="mono keys-share" translate="no">{ &row.share }</span>
             <span class="keys-bar"><i style={format!("width: {}%", row.bar)}></i></span>
             // The share as a multiple of a fair share.
-            <span class="keys-over mono">{ &row.over }<small>{ heat }</small></span>
+            <span class="keys-over mono" translate="no">{ &row.over }<small>{ heat }</small></span>
             if many {
                 if here { <span class="keys-here">{ key }</span> }
             } else {
@@ -164,7 +164,7 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
                     { symptom }
                     { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
                 </span>
-                <span class="keys-of mono">
+                <span class="keys-of mono" translate="no">
                     { if row.keys == 0 { "no key".to_owned() } else { counted(row.keys, "key") } }
                 </span>
             }
@@ -253,7 +253,7 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
         <div class="keys-source">
             <p class="keys-said">
                 { "This run sends " }
-                { counted(run.keys.len() as u64, "key") }{ ", keys = " }<code>{ &run.distribution }</code>{ "." }
+                { counted(run.keys.len() as u64, "key") }{ ", keys = " }<code translate="no">{ &run.distribution }</code>{ "." }
             </p>
             if let Some(note) = &run.note { <p class="keys-verdict warns"><span>{ note }</span></p> }
             if run.keys.is_empty() {
@@ -383,8 +383,8 @@ fn moving(row: &MoveRow) -> Html {
         <li>
             { tile(&row.tile, &row.text) }
             <span class="keys-name">{ &row.text }</span>
-            <span class="mono">{ &row.share }</span>
-            <span class="mono keys-to">{ format!("P{} → P{}", row.from_to.0, row.from_to.1) }</span>
+            <span class="mono" translate="no">{ &row.share }</span>
+            <span class="mono keys-to" translate="no">{ format!("P{} → P{}", row.from_to.0, row.from_to.1) }</span>
         </li>
     }
 }
