@@ -57,10 +57,12 @@ fn carry_out(context: &RunContext, side: Side, PictureClick { click, at, is_menu
     }
 
     // On the stage, a key is chosen for the controls below the picture.
-    if let Some(Target::Key(key)) = click.target
-        && let Some(index) = named_index(&context.read().playback, palette.text(key))
-    {
-        return context.execute(Intent::ChooseKey(index));
+    if let Some(Target::Key(key)) = click.target {
+        // In the condition below, the borrow would last until after the change.
+        let index = named_index(&context.read().playback, palette.text(key));
+        if let Some(index) = index {
+            return context.execute(Intent::ChooseKey(index));
+        }
     }
 
     let is_presenting = context.read().layout.is_presenting;
