@@ -98,6 +98,12 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   }
   await expectAccessible(page);
   await expectNothingSticksOut(page);
+  const closedFolds = page.locator(".mock-fold:not([open])");
+  const closed = await closedFolds.count();
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await expect(closedFolds).toHaveCount(0);
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await expect(closedFolds).toHaveCount(closed);
   const sheets = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g);
   expect(sheets.length).toBeLessThanOrEqual(2);
   const [score, link] = [await title.textContent(), await page.locator("pre").textContent()];

@@ -24,7 +24,8 @@ async function expectSampleProgress(page) {
   await visit(page);
   await expect(page.locator("[data-lesson][data-done]")).toHaveCount(8);
   await visit(page, "./#practice");
-  await expect(id(page, "missed-guesses")).toContainText("You missed 11");
+  // One of them was put right on the same day, and is due again because that day has passed.
+  await expect(id(page, "missed-guesses")).toContainText("You missed 12");
   await expect(page.getByRole("button", { name: "Repeat the 2 you missed" })).toBeVisible();
   await visit(page, "./#assignment");
   await expect(states(page)).toHaveText([/^1 of \d answered/, "no design"]);
