@@ -21,7 +21,7 @@ pub(super) fn use_recovery() {
                 true => "Reload this step",
                 false => "Reload this run",
             };
-            set_recovery(&fragment.map(|text| format!("#{text}")).unwrap_or_default(), label);
+            set_recovery(&fragment.map_or_default(|text| format!("#{text}")), label);
         }
     });
 }

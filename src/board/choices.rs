@@ -52,7 +52,7 @@ fn row(
             let options = options.clone();
             let on_choose = on_choose.reform(move |index: String| {
                 let chosen = index.parse().ok().and_then(|index: usize| options.get(index));
-                chosen.map(|option| option.values.clone()).unwrap_or_default()
+                chosen.map_or_default(|option| option.values.clone())
             });
             let value = current.to_string();
             html! { <SelectField label={*label} name={setting.name} options={entries} {value} {on_choose} /> }

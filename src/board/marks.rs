@@ -33,7 +33,7 @@ pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     let card = state.0.as_ref().filter(|_| card_bounds != Some(None));
     let placed = use_dispatch::<PlacedCard>();
     use_effect_with(card.map(|card| card.number), move |number| {
-        placed.set(PlacedCard(*number))
+        placed.set(PlacedCard(*number));
     });
     let Some(card) = card else {
         return Html::default();
@@ -63,7 +63,7 @@ pub fn CardPortal() -> Html {
     let card = state.0.as_ref().filter(|card| placed.0 == Some(card.number));
     let content = html! { if let Some(card) = card { <PartCard key={card.number} card={card.clone()} /> } };
     let host = gloo::utils::document().get_element_by_id("card");
-    host.map(|host| create_portal(content, host)).unwrap_or_default()
+    host.map_or_default(|host| create_portal(content, host))
 }
 
 fn style(Rect { x, y, w, h }: Rect) -> String {

@@ -75,7 +75,7 @@ fn open_card(context: &RunContext, part: Option<PartId>, is_new: bool, on_faults
 }
 
 fn change_card(context: &RunContext, change: impl FnOnce(&mut OpenCard)) {
-    (context.dispatch::<BoardState>()).reduce_mut(|BoardState(open)| open.as_mut().map(change).unwrap_or_default());
+    (context.dispatch::<BoardState>()).reduce_mut(|BoardState(open)| open.as_mut().map_or_default(change));
 }
 
 fn close_card(context: &RunContext) {

@@ -42,8 +42,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
     let page = context.read();
     let title = context
         .contrast()
-        .map(|contrast| contrast.titles.or_left(side).clone())
-        .unwrap_or_default();
+        .map_or_default(|contrast| contrast.titles.or_left(side).clone());
     let keep = format!("Keep only this run, the {} one", side.word());
     let keep = button("ghost", format!("keep-{}", side.word()))
         .screen_only()

@@ -18,7 +18,7 @@ impl FieldHandle {
     }
 
     pub fn line(&self) -> String {
-        self.input().map(|input| input.value()).unwrap_or_default()
+        self.input().map_or_default(|input| input.value())
     }
 
     /// Start and end of the selection, in UTF-16 units. Without one, both are the cursor.

@@ -73,7 +73,7 @@ fn row(name: &str, bytes: Option<&Bytes>) -> Html {
     let about = |bytes: &Bytes| counted(bytes.bytes, "byte") + if bytes.text.is_some() { "" } else { ", in Base64" };
     html! {
         <>
-            <dt>{ name }<small>{ bytes.map(about).unwrap_or_default() }</small></dt>
+            <dt>{ name }<small>{ bytes.map_or_default(about) }</small></dt>
             <dd><pre translate="no">{ bytes.map_or("null", content) }</pre></dd>
         </>
     }

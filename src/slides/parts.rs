@@ -90,7 +90,7 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
         (_, Beat::Point, None) if !playback.is_playing() => {
             // The takeaway is the step's sentence for an interview, or else its first paragraph.
             let point = step.say.as_ref().or(step.paragraphs.first());
-            ("slide-point", point.map(paragraph).unwrap_or_default())
+            ("slide-point", point.map_or_default(paragraph))
         }
         _ => return Html::default(),
     };

@@ -77,7 +77,7 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
                     id={id.clone()}
                     label={label.clone()}
                     {value}
-                    colour={colour.map(|colour| colour.token())}
+                    colour={colour.map(partitura_draw::Colour::token)}
                     {is_chosen}
                     on_set={on_intent.reform(move |name| set(name))}
                     on_focus={focus.map(|intent| on_intent.reform(move |()| intent.clone()))}

@@ -177,7 +177,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
         let _ = writeln!(text, "{mark}  {}\n      {}", requirement.title, verdict.sentence());
         if let Some(hint) = verdict.hint_text(requirement, &plan.scenario.glossary) {
             let _ = writeln!(text, "      Hint: {hint}");
-            let settings = verdict.hint.map(Hint::simulator_settings).unwrap_or_default();
+            let settings = verdict.hint.map_or_default(Hint::simulator_settings);
             if !settings.is_empty() {
                 let _ = writeln!(
                     text,

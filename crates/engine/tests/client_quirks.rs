@@ -32,7 +32,7 @@ impl Ending {
     fn new(finished: u64, has_repeats: bool, mut committed: Vec<Option<u64>>) -> Self {
         committed.sort_unstable();
         Self {
-            finished: Some(finished).filter(|_| committed != [None, None]),
+            finished: (committed != [None, None]).then_some(finished),
             has_repeats,
             committed,
         }

@@ -299,7 +299,7 @@ fn topics_service(lines: &mut CommentedFile, nodes: &[Node]) {
     lines.line(format_args!(
         "    volumes: [\"./{script}:/{script}:ro\"]\n    command: [sh, /{script}]\n    environment:"
     ));
-    let first = nodes.first().map(Node::name).unwrap_or_default();
+    let first = nodes.first().map_or_default(Node::name);
     lines.line(format_args!(
         "      BOOTSTRAP: {first}:{INTERNAL_PORT}\n      KAFKA_BIN: /opt/kafka/bin"
     ));

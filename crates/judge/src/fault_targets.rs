@@ -33,9 +33,7 @@ impl FaultTargets {
     pub(super) fn new(design: &Design, world: &World, deliveries: &Deliveries) -> Self {
         let groups = design.setup.group_indexes();
         Self {
-            brokers: busiest_partition(world, design.weakest_topic())
-                .map(brokers_of)
-                .unwrap_or_default(),
+            brokers: busiest_partition(world, design.weakest_topic()).map_or_default(brokers_of),
             consumers: groups.map(|group| busiest_consumer(world, deliveries, group)).collect(),
         }
     }

@@ -166,9 +166,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
         // A step that holds its counts back for more than half as long is named too, as a second clause.
         let count_delay = of_counts(focus).filter(|(delay_us, _)| 2 * delay_us > timeout_us);
         // That cause begins with the group's name, which ", and" replaces.
-        let more = count_delay
-            .map(|(_, cause)| cause.words.replacen(&group, ", and", 1))
-            .unwrap_or_default();
+        let more = count_delay.map_or_default(|(_, cause)| cause.words.replacen(&group, ", and", 1));
         Some(hint.because(format!(
             "{group} waits {timeout} for a consumer that has crashed ({name}){more}"
         )))

@@ -73,7 +73,7 @@ struct Mess {
 
 impl Mess {
     fn apply(&self, shape: Shape, mut lines: Vec<String>) -> Vec<u8> {
-        let separator = shape.separator().map(String::from).unwrap_or_default();
+        let separator = shape.separator().map_or_default(String::from);
         for line in &mut lines {
             *line += &(separator.repeat(self.trailing_separators) + &" ".repeat(self.trailing_spaces));
         }

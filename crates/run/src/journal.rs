@@ -47,7 +47,7 @@ impl JournalHeader {
     /// The first mistake in the scenario or in a setting.
     pub fn to_scenario(&self) -> Result<Scenario, String> {
         let mut scenario = Scenario::parse(&self.scenario)
-            .map_err(|errors| errors.iter().next().map(ToString::to_string).unwrap_or_default())?;
+            .map_err(|errors| errors.iter().next().map_or_default(ToString::to_string))?;
         let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
         let settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
         let setup = &mut scenario.setup;

@@ -74,7 +74,7 @@ impl ShownRun {
         let targets = highlight.map_or(&[][..], Vec::as_slice);
         // Highlights must not give away the answer, nor say what the user has made untrue by changing the run.
         let targets = &*if playback.is_asking() {
-            step.map(before_the_answer).unwrap_or_default().into()
+            step.map_or_default(before_the_answer).into()
         } else if playback.has_sent_own_key() {
             Cow::default()
         } else if playback.has_own_changes() {

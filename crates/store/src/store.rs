@@ -130,7 +130,7 @@ impl Store {
     }
 
     fn json_of(&self, name: &str) -> String {
-        self.data_of(name).map(Value::to_string).unwrap_or_default()
+        self.data_of(name).map_or_default(Value::to_string)
     }
 
     fn sync_entry(&mut self, name: &str) {

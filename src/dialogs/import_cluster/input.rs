@@ -99,7 +99,7 @@ pub fn PasteBox(PasteBoxProps { on_paste, is_empty }: &PasteBoxProps) -> Html {
 /// Returns the text of a paste or a drop, and keeps the browser from inserting it.
 fn take_text(event: &Event, transfer: Option<&DataTransfer>) -> Vec<u8> {
     event.prevent_default();
-    transfer.map(transferred_text).unwrap_or_default()
+    transfer.map_or_default(transferred_text)
 }
 
 /// Reads a chosen or dropped file. Does nothing if there is none.

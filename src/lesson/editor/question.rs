@@ -112,10 +112,7 @@ impl Fields<'_> {
     }
 
     pub(super) fn observed_metric_form(&self, label: &'static str, step: usize, checkpoints: Vec<FieldPath>) -> Html {
-        let counted = checkpoints
-            .first()
-            .map(|first| self.draft.counted(first))
-            .unwrap_or_default();
+        let counted = checkpoints.first().map_or_default(|first| self.draft.counted(first));
         let editor = self.editor.clone();
         let changes = self.changes_in(step);
         html! { <ObservedMetricForm {editor} {label} {step} {checkpoints} {counted} {changes} /> }

@@ -88,10 +88,7 @@ pub(super) fn ResultPanel() -> Html {
         },
         kept,
         open: state.column,
-        rows: state
-            .column
-            .map(|column| scene::rows(run, column, &palette))
-            .unwrap_or_default(),
+        rows: state.column.map_or_default(|column| scene::rows(run, column, &palette)),
         merged: scene::merged(run, &palette),
         on_open: dispatch.reduce_mut_callback_with(|state, column| state.column = column),
         on_why: context.callback(show_causes_by_id),

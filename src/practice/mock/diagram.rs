@@ -23,5 +23,5 @@ pub(super) fn Diagram(DiagramProps { challenge, design }: &DiagramProps) -> Html
     let drawn = plan_of(challenge, design)
         .ok()
         .and_then(|plan| design_picture(plan, size));
-    drawn.map(|drawn| picture(&drawn, "Your design")).unwrap_or_default()
+    drawn.map_or_default(|drawn| picture(&drawn, "Your design"))
 }

@@ -71,8 +71,7 @@ pub(super) fn AfterDesign(
             follow_up(&context, interview, &runs.follow_ups, index)
         }
         (Loaded::Ready(runs), _) => MockReport::new(interview, &runs, &progress.bank)
-            .map(|report| report::view(interview, &runs, &report, *is_own))
-            .unwrap_or_default(),
+            .map_or_default(|report| report::view(interview, &runs, &report, *is_own)),
     }
 }
 

@@ -131,9 +131,7 @@ impl Canvases {
             .rfind(|canvas| side.is_some() && canvas.borrow().side == side);
         let canvas = Rc::new(RefCell::new(Canvas {
             side,
-            animator: before
-                .map(|canvas| canvas.borrow().animator.clone())
-                .unwrap_or_default(),
+            animator: before.map_or_default(|canvas| canvas.borrow().animator.clone()),
             painter: None,
             is_finished: false,
             dropped_us: None,

@@ -26,13 +26,7 @@ pub(super) struct FlowToolsProps {
 #[partitura_component::component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
-    let key = context
-        .read()
-        .layout
-        .key
-        .clone()
-        .map(|(key, _)| key)
-        .unwrap_or_default();
+    let key = context.read().layout.key.clone().map_or_default(|(key, _)| key);
 
     let oninput = context.on_change(|page, event: InputEvent| {
         let key = event.target_unchecked_into::<HtmlInputElement>().value();

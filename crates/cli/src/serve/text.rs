@@ -78,11 +78,7 @@ fn line(name: &str, value: impl Display) -> String {
 /// Lists the first [`NAMED`] records, and says how many of `all` are left out.
 fn named(records: &[ExternalRecordReport], all: u64) -> impl Iterator<Item = String> {
     let line = |record: &ExternalRecordReport| {
-        let key = record
-            .key
-            .as_ref()
-            .map(|key| format!(", key {key}"))
-            .unwrap_or_default();
+        let key = record.key.as_ref().map_or_default(|key| format!(", key {key}"));
         format!("  {}-{} offset {}{key}", record.topic, record.partition, record.offset)
     };
     let more = all.checked_sub(NAMED as u64).filter(|more| *more > 0);

@@ -193,8 +193,7 @@ impl Process {
             Err(Stop::Threw(thrown)) => report(&call, &thrown),
             Err(Stop::Usage(line)) => {
                 call.err(&line);
-                self.held
-                    .write(Stream::Usage, &self.tool.map(Tool::help).unwrap_or_default());
+                self.held.write(Stream::Usage, &self.tool.map_or_default(Tool::help));
                 1
             }
             Err(Stop::Unsupported(line)) => {

@@ -137,7 +137,7 @@ impl DynamicConfigs {
             return own;
         }
         // `ALL_BROKERS` is the resource of the cluster-wide defaults. With an id appended, it is that of one broker.
-        let of_broker = node_id.map(|id| format!("{ALL_BROKERS}{id}")).unwrap_or_default();
+        let of_broker = node_id.map_or_default(|id| format!("{ALL_BROKERS}{id}"));
         let resource = format!("topics/{topic}");
         let mut config = own.clone();
         // The broker's values come last, so that they override the cluster's.

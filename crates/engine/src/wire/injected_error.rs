@@ -41,7 +41,7 @@ impl InjectedError {
             other => other.to_body(|_| unreachable!("invariant only-a-write-has-batches")),
         };
         // A request names the topic by its partitions, or in a permission that it needs.
-        let partitions = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
+        let partitions = body.partitions().map_or_default(|(_operation, all)| all);
         partitions.into_iter().any(|id| self.is_for_partition(id, image))
             || body
                 .needs()

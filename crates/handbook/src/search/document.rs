@@ -92,7 +92,7 @@ fn lesson(listed: &ListedLesson, file: Option<&Scenario>) -> Document {
         note: format!("{} · {}", listed.term, listed.level.name()),
         names: listed.term.to_owned(),
         aliases: aliases.join(","),
-        text: file.map(lesson_text).unwrap_or_default(),
+        text: file.map_or_default(lesson_text),
     }
 }
 

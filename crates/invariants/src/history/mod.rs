@@ -488,7 +488,7 @@ impl History {
             // A broker that gets a new replica and stops in one step has no metadata any more.
             let images = [broker.image(), world.authoritative_image()];
             let topic = images.into_iter().find_map(|image| image.topics.get(&id.topic));
-            let name = topic.map(|topic| topic.name.clone()).unwrap_or_default();
+            let name = topic.map_or_default(|topic| topic.name.clone());
             let script = self.script.topic(&name).clone();
             PartitionHistory::new(
                 name,

@@ -144,7 +144,7 @@ impl PartitionHistory {
     /// dropped from the proposal.
     pub(crate) fn withdrawn_by(&self, leader: BrokerId, replica: &Replica) -> BrokerSet {
         let is_now = |(by, epoch, _): &(BrokerId, u32, BrokerSet)| (*by, *epoch) == (leader, replica.partition_epoch());
-        self.withdrawn.filter(is_now).map(|(.., set)| set).unwrap_or_default()
+        self.withdrawn.filter(is_now).map_or_default(|(.., set)| set)
     }
 
     /// The tracker of which records retention and compaction may remove.

@@ -41,9 +41,7 @@ fn compare(id: PartitionId, state: &PartitionState, context: &CheckContext) -> R
         .collect();
     // Kafka has a race in which a leader drops replicas from a proposal that the controller has already accepted.
     let history = context.history.partition(id);
-    let withdrawn = history
-        .map(|history| history.withdrawn_by(leader, replica))
-        .unwrap_or_default();
+    let withdrawn = history.map_or_default(|history| history.withdrawn_by(leader, replica));
     let is_withdrawn = !beyond.is_empty() && beyond.iter().all(|broker| withdrawn.contains(broker));
     if !context.count_unless_waived(is_withdrawn.then_some(Waiver::WithdrawnProposal)) || beyond.is_empty() {
         return Ok(());

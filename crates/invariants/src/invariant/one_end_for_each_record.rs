@@ -267,7 +267,7 @@ impl Invariant for Rule {
             let process = *self
                 .processes
                 .entry(event.node)
-                .or_insert_with(|| app.map(Process::of).unwrap_or_default());
+                .or_insert_with(|| app.map_or_default(Process::of));
             // A failed write to a retry topic usually makes the record due again. Not in an application that ignores
             // the failure, nor in one that aborts its transaction: that goes back with an event of its own.
             if matches!(event.fact, Fact::ForwardFailed { .. }) && process.ignores_failed_forward {

@@ -135,10 +135,10 @@ fn json_string(bytes: &[u8]) -> Vec<u8> {
         ..b' ' => format!("\\u{byte:04X}").into(),
         _ => vec![*byte],
     };
-    [b'"']
+    (*b"\"")
         .into_iter()
         .chain(bytes.iter().flat_map(escape))
-        .chain([b'"'])
+        .chain(*b"\"")
         .collect()
 }
 

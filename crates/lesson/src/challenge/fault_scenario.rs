@@ -174,7 +174,7 @@ fn read_steps(
     let database = table.read_if_there("database", errors, |name| index_of(name, "database", databases));
     let action = table.read_if_there("do", errors, read_action);
     let set = table.read_if_there("set", errors, |set| set.table("a set of settings"));
-    let set = set?.map(|set| set.dotted_fields()).unwrap_or_default();
+    let set = set?.map_or_default(|set| set.dotted_fields());
     let mut actions = errors.each(&set, |value, errors| errors.take(read_setting(value, setup)))?;
     actions.extend(action?);
     if actions.is_empty() {

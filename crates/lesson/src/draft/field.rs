@@ -27,7 +27,7 @@ impl Draft {
     /// Returns a field as text: a string without its quotes, or a number. Empty if there is no such field.
     #[must_use]
     pub fn text(&self, path: &FieldPath) -> String {
-        self.item(path).map(plain_text).unwrap_or_default()
+        self.item(path).map_or_default(plain_text)
     }
 
     /// Returns the paths of the entries of a list. Empty if there is no such list.

@@ -74,9 +74,7 @@ impl Draft {
             let entry = InlineTable::from_iter([("target", mark.target), ("label", mark.label)]);
             clip.insert(&list, index, entry.into());
         }
-        let steps = Scenario::parse(&clip.file())
-            .map(|lesson| lesson.steps)
-            .unwrap_or_default();
+        let steps = Scenario::parse(&clip.file()).map_or_default(|lesson| lesson.steps);
         steps.into_iter().flat_map(|step| step.highlight).collect()
     }
 }

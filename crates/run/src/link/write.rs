@@ -54,7 +54,7 @@ pub(super) fn parts(link: &Link) -> String {
         let _ = write!(text, ";at={}", seconds(at_us));
     }
     if let Some(used) = link.control {
-        let value = used.value.map(|index| format!(",{}", index + 1)).unwrap_or_default();
+        let value = used.value.map_or_default(|index| format!(",{}", index + 1));
         let _ = write!(text, ";control={}{value}", seconds(used.at_us));
     }
     if let Some(stage) = link.stage {
@@ -121,7 +121,7 @@ fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
         .find(|(scoped, _)| scoped.setting == Setting::BROKER_IDS);
     let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids), link);
     for Action { at_us, command, origin } in actions {
-        let origin = origin.link_name().map(|name| format!(":{name}")).unwrap_or_default();
+        let origin = origin.link_name().map_or_default(|name| format!(":{name}"));
         let _ = write!(text, ";{side}@{}{origin}={}", seconds(*at_us), action(command, ids));
     }
 }

@@ -87,7 +87,7 @@ impl Playback {
             StageChange::Key(_, KeyChange::Remove) => self.stage.key = 0,
             StageChange::Key(index, _) => self.stage.key = *index,
             StageChange::AddKey(_) => {
-                self.stage.key = KeyLoad::new(self.run().focus()).map_or(0, |load| load.named.len() - 1)
+                self.stage.key = KeyLoad::new(self.run().focus()).map_or(0, |load| load.named.len() - 1);
             }
             _ => {}
         }

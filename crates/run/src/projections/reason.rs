@@ -45,7 +45,7 @@ impl RebalanceReasons {
         let Some((_, Reason(before, who, after))) = found else {
             return "reason forgotten".to_owned();
         };
-        let who = who.map(node).unwrap_or_default();
+        let who = who.map_or_default(node);
         [before, &*who, after].concat()
     }
 }

@@ -64,8 +64,8 @@ impl KeyLoad {
             named.push(NamedKey {
                 rate: rate_of(weight),
                 rule: match focus.key_rule().of_subject(&name) {
-                    &KeyRule::Salt { shards, .. } => salt(shards),
-                    &KeyRule::Compound { ref part, count, .. } => compound(part, count),
+                    KeyRule::Salt { shards, .. } => salt(*shards),
+                    KeyRule::Compound { part, count, .. } => compound(part, *count),
                     _ => KeyRule::Subject,
                 },
                 limit: limit.map(|limit| limit.per_second),

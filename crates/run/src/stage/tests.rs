@@ -43,8 +43,9 @@ impl Stage {
     }
 
     fn adjust(&mut self, change: StageChange) {
-        let outcome = self.playback.execute(Intent::Adjust(change.clone()));
-        assert!(!matches!(outcome, IntentOutcome::Refused(_)), "{change:?}: {outcome:?}");
+        let name = format!("{change:?}");
+        let outcome = self.playback.execute(Intent::Adjust(change));
+        assert!(!matches!(outcome, IntentOutcome::Refused(_)), "{name}: {outcome:?}");
         self.frame();
     }
 

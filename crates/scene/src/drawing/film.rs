@@ -121,7 +121,7 @@ impl Film {
         {
             let draw = |request: super::DrawingRequest| {
                 let line = StatusLine::from_playback(playback, Side::Left, &request.shown.symptoms);
-                let text = line.map(|line| line.text).unwrap_or_default();
+                let text = line.map_or_default(|line| line.text);
                 self.caption = self
                     .captions
                     .update(at_us, playback.is_playing(), &text, text.clone())

@@ -36,7 +36,7 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
     match tab {
         StageTab::Keys => {
             let mut all = vec![plain("lag", "lag", read(Metric::UNPROCESSED)), out_of_order()];
-            let named = KeyLoad::new(focus).map(|load| load.named).unwrap_or_default();
+            let named = KeyLoad::new(focus).map_or_default(|load| load.named);
             if let Some(key) = named.iter().find(|key| key.rule.spreads()) {
                 let total = Metric::AGGREGATE.read(focus, None, Some(&key.name));
                 all.push(plain("total", &format!("merged total of {}", key.name), total));

@@ -144,8 +144,8 @@ pub fn controls(playback: &Playback, shown: &ShownRun) -> Vec<Control> {
     controls
 }
 
-fn set(setting: &'static Setting, value: impl ToString) -> Intent {
-    Intent::Adjust(StageChange::Set(setting, value.to_string()))
+fn set(setting: &'static Setting, value: impl std::fmt::Display) -> Intent {
+    Intent::Adjust(StageChange::Set(setting, format!("{value}")))
 }
 
 /// Returns a stepper from `value` to its neighbours in `steps`, which are in ascending order.

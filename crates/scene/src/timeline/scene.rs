@@ -95,7 +95,7 @@ impl TimelineScene {
             per_second: run.projections().history.recent_per_second(now),
             lag: (!focus.is_unused_group())
                 .then(|| focus.committed_lags(ConsumerRole::Main).map(OffsetSpan::offsets).sum()),
-            last_event: last_event.map(|event| event_text(event, run)).unwrap_or_default(),
+            last_event: last_event.map_or_default(|event| event_text(event, run)),
             now_us: now,
             span_us,
             curves: Rc::new(curves),

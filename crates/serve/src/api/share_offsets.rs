@@ -76,7 +76,7 @@ fn start_offsets(
                 .with_leader_epoch(offsets.map_or(0, |own| own.leader_epoch.cast_signed()))
         });
         DescribeShareGroupOffsetsResponseTopic::default()
-            .with_topic_id(topic.map(|id| cx.uuid(id)).unwrap_or_default())
+            .with_topic_id(topic.map_or_default(|id| cx.uuid(id)))
             .with_partitions(partitions.collect())
             .with_topic_name(name)
     });
@@ -106,7 +106,7 @@ pub(super) fn alter(
         });
         results.push(
             AlterShareGroupOffsetsResponseTopic::default()
-                .with_topic_id(topic.map(|id| cx.uuid(id)).unwrap_or_default())
+                .with_topic_id(topic.map_or_default(|id| cx.uuid(id)))
                 .with_partitions(partitions.collect())
                 .with_topic_name(own.topic_name),
         );

@@ -100,7 +100,7 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Tran
             if error == ErrorCode::TopicAuthorizationFailed as i16 {
                 result.error_message = Some("Authorization failed.".into());
             } else if error == 0 {
-                result.topic_id = cx.topic(&topic.name).map(|id| cx.uuid(id)).unwrap_or_default();
+                result.topic_id = cx.topic(&topic.name).map_or_default(|id| cx.uuid(id));
                 result = match cx.authorize(AdminApi::DescribeTopicConfigs, &topic.name) {
                     Ok(()) => with_details(result, &topic, cx),
                     Err(error) => result.with_topic_config_error_code(error as i16),

@@ -76,7 +76,9 @@ impl Tally {
             if !leads || log.start() > 0 || log.may_have_removed(log.start()) {
                 return None;
             }
-            let records = log.entries_from(log.start()).flat_map(|entry| entry.records());
+            let records = log
+                .entries_from(log.start())
+                .flat_map(partitura_engine::log::LogEntry::records);
             stored.extend(records.map(|(_, record)| record.id()));
         }
         let missing = self.acknowledged.iter().filter(|(id, _)| !stored.contains(id));

@@ -127,8 +127,7 @@ fn text(call: &Call, value: Option<ValueId>) -> Option<String> {
 fn retry_headers(call: &Call, headers: &RetryHeaders) -> [String; 5] {
     let topic = call
         .name_of(headers.original_partition)
-        .map(|partition| partition.topic)
-        .unwrap_or_default();
+        .map_or_default(|partition| partition.topic);
     [
         format!("retry-attempt:{}", headers.attempt),
         format!("retry-original-topic:{topic}"),

@@ -34,7 +34,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
             ["state"] => state(call, group, is_verbose),
             _ => offsets(call, group, is_verbose)?,
         };
-        call.print(&table.map(|table| format!("\n{table}")).unwrap_or_default());
+        call.print(&table.map_or_default(|table| format!("\n{table}")));
     }
     Ok(())
 }

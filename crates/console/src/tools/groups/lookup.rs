@@ -114,5 +114,5 @@ pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: GroupKind) -> 
 /// Formats the coordinator of a group for a table, as in `localhost:9092  (1)`. Empty if there is none.
 pub(super) fn coordinator_cell(call: &Call, name: &str) -> String {
     let cell = |broker| format!("{}  ({})", Call::address(broker), call.id(broker));
-    coordinator(call, name).map(cell).unwrap_or_default()
+    coordinator(call, name).map_or_default(cell)
 }

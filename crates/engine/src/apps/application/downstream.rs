@@ -212,6 +212,6 @@ impl Downstream {
 
     /// The counters of the sink of a subscribed topic, by its index in `group.topics`.
     pub(crate) fn metrics(&self, subscription: usize) -> SinkMetrics {
-        self.sinks.get(subscription).map(Sink::metrics).unwrap_or_default()
+        self.sinks.get(subscription).map_or_default(Sink::metrics)
     }
 }

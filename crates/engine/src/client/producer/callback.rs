@@ -31,7 +31,7 @@ impl Producer {
 
     /// Removes and returns the callback results since the last call, oldest first.
     pub(crate) fn take_callbacks(&mut self) -> Vec<Callback> {
-        self.callbacks.as_mut().map(std::mem::take).unwrap_or_default()
+        self.callbacks.as_mut().map_or_default(std::mem::take)
     }
 
     pub(super) fn call_back_stored(&mut self, batch: &QueuedBatch) {

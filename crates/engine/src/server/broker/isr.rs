@@ -189,7 +189,7 @@ impl PartitionLeaderState {
     /// Returns the committed ISR plus any proposed additions. An addition counts at once and a removal only once
     /// committed, so the set includes every replica that the controller could elect.
     pub(super) fn maximal_isr(&self) -> BrokerSet {
-        let joining = self.pending.as_ref().map(IsrProposal::to).unwrap_or_default();
+        let joining = self.pending.as_ref().map_or_default(IsrProposal::to);
         self.committed.iter().chain(joining.iter()).collect()
     }
 

@@ -55,7 +55,7 @@ impl Group {
                 rebalance_timeout_us: member.rebalance_timeout_us,
                 // A member is left out if it has no subscription for the group's assignor, or none is chosen.
                 subscription: member.metadata(self.protocol.as_deref()?)?.clone(),
-                assignment: own.map(|own| own.assignment.clone()).unwrap_or_default(),
+                assignment: own.map_or_default(|own| own.assignment.clone()),
             })
         });
         let metadata = GroupMetadata {

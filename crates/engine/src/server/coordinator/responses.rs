@@ -20,7 +20,7 @@ pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
             .flat_map(|group| group.offsets.iter())
             .map(|(id, offset)| (*id, offset.clone()))
             .collect(),
-        unstable: group.map(Group::unstable_partitions).unwrap_or_default(),
+        unstable: group.map_or_default(Group::unstable_partitions),
         unauthorized: Vec::new(),
     })
 }

@@ -89,7 +89,7 @@ impl Group {
         for member in &mut self.members {
             // The leader may have assigned nothing to a member.
             let own = assignments.iter().find(|assignment| assignment.member == member.id);
-            member.assignment = own.map(|own| own.assignment.clone()).unwrap_or_default();
+            member.assignment = own.map_or_default(|own| own.assignment.clone());
             if let Some(reply_to) = member.sync.take() {
                 member.extend_session(self.number, turn.ctx);
                 turn.reply(reply_to, assigned(member.assignment.clone()));

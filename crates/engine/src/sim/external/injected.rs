@@ -63,7 +63,7 @@ impl World {
     pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> InjectedFailure {
         let api = body.api();
         let error = injected.error();
-        let requested = body.partitions().map(|(_operation, all)| all).unwrap_or_default();
+        let requested = body.partitions().map_or_default(|(_operation, all)| all);
         // Only these APIs have an error for each partition. With any other, all partitions fail together.
         let is_by_partition = matches!(
             api,

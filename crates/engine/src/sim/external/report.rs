@@ -159,7 +159,7 @@ impl World {
     #[must_use]
     pub(crate) fn external_metrics(&self, partition: PartitionId) -> ExternalMetrics {
         let ledger = self.externals.ledgers.get(&partition);
-        ledger.map(PartitionLedger::metrics).unwrap_or_default()
+        ledger.map_or_default(PartitionLedger::metrics)
     }
 
     /// Whether a real client was told that this entry is stored.

@@ -33,7 +33,7 @@ impl ProgressSamples {
     /// The [rate](super::Rates::in_per_s) at which records arrive for a group in a partition.
     pub(crate) fn in_per_s(&self, group: GroupIndex, id: PartitionId) -> f64 {
         let rates = |sampled: &Sampled| sampled.history.rates(sampled.backlog.waiting(), true);
-        self.of(group, id).map(rates).unwrap_or_default().in_per_s
+        self.of(group, id).map_or_default(rates).in_per_s
     }
 
     pub(crate) fn of_share_group(&self, group: usize, id: PartitionId) -> Option<&LagHistory> {

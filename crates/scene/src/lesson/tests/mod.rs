@@ -23,7 +23,7 @@ fn line(pictures: &StepPictures) -> Option<StatusLine> {
 
 /// The texts in the picture now. A table has none.
 fn texts(pictures: &StepPictures, size: (f64, f64)) -> Vec<String> {
-    let shapes = pictures.picture(size).map(|still| still.shapes).unwrap_or_default();
+    let shapes = pictures.picture(size).map_or_default(|still| still.shapes);
     let text = |shape| match shape {
         Shape::Text(label) => Some(label.text),
         _ => None,

@@ -89,8 +89,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
     let in_rack = broker
         .rack
         .as_deref()
-        .map(|name| format!(" in {}", rack(name)))
-        .unwrap_or_default();
+        .map_or_default(|name| format!(" in {}", rack(name)));
 
     let facts = [
         // The state is mentioned only if it is worth a notice.
@@ -319,9 +318,7 @@ pub(super) fn of_group(view: &ClusterView) -> String {
     };
     let members = counted(view.consumers.len() as u64, "consumer");
     let others = other_groups(view);
-    let others = others
-        .map(|others| format!(" Other groups on the topic: {others}."))
-        .unwrap_or_default();
+    let others = others.map_or_default(|others| format!(" Other groups on the topic: {others}."));
     let generation = generation(group).map_or_else(String::new, |generation| format!(", {generation}"));
     format!("Group {}: {members}, {state}{generation}.{others}", group.id)
 }
@@ -344,7 +341,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
         .client_id
         .as_ref()
         .map(|id| format!(", the real client {}", client_name(&sheet.focus, id, LONG_NAME)));
-    let state = status.notice().map(|word| format!(", {word}")).unwrap_or_default();
+    let state = status.notice().map_or_default(|word| format!(", {word}"));
     let mut text = format!(
         "Consumer {number}{}: owns {assignment}, lag {}{state}.",
         real_client.unwrap_or_default(),

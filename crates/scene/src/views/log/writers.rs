@@ -67,7 +67,7 @@ pub fn writers(focus: Focus) -> Vec<LogWriter> {
             None if owner.is_none() && state.partitions.is_empty() => continue,
             None => writers.push_mut(LogWriter {
                 name: id.to_string(),
-                commands: owner.map(|owner| calls(owner, focus)).unwrap_or_default(),
+                commands: owner.map_or_default(|owner| calls(owner, focus)),
                 process,
                 // An id without a simulated process may belong to a real client, whose state is unknown.
                 is_gone: process.map_or(!focus.has_external_clients(), |(_, status)| status.is_gone()),

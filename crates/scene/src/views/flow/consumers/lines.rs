@@ -102,7 +102,7 @@ pub(in crate::views::flow) fn draw_lines(
 }
 
 fn last_curve(line: &ReaderLine) -> PathData {
-    line.courses.last().map(|course| course.path()).unwrap_or_default()
+    line.courses.last().map_or_default(|course| course.path())
 }
 
 /// Returns the point at which the line of a partition reaches a card. The lines of a card lie side by side.

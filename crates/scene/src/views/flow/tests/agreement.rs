@@ -9,7 +9,7 @@ use partitura_run::symptom::{SymptomKind, Symptoms};
 
 fn headline(playback: &Playback) -> String {
     let symptoms = Symptoms::from_run(playback.run());
-    symptoms.worst().map(|worst| worst.sentence.clone()).unwrap_or_default()
+    symptoms.worst().map_or_default(|worst| worst.sentence.clone())
 }
 
 /// Types a line into the console, and plays three seconds.

@@ -86,9 +86,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
     let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
             let own_column = columns.iter().find(|column| column.origin() == region);
-            let edge = own_column
-                .map(|column| write_edge(sheet, column, port))
-                .unwrap_or_default();
+            let edge = own_column.map_or_default(|column| write_edge(sheet, column, port));
             let name = format!("producers of {}", topic.topic().name);
             let description = format!("The producers in {region_name} send {} records a second.", topic.rate());
             ("producer", name, description, is_down(topic.world()), edge)

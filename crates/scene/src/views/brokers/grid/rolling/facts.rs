@@ -36,7 +36,7 @@ impl RollingFacts {
         Some(Self {
             is_upgrade: rolling.map(|rolling| rolling.is_upgrade).or_else(planned)?,
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
-            brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
+            brokers: rolling.map_or_default(|rolling| rolling.brokers.clone()),
             // Whether each broker has the newest version.
             are_new: if focus.uses_versions() {
                 let brokers = focus.world().brokers();
