@@ -76,6 +76,13 @@ def go():
 
 
 @functools.cache
+def go_example() -> list[object]:
+    """The test of the example, compiled first, because that can take longer than a test may."""
+    call("go", "test", "-c", "-buildvcs=false", "-o", TARGET / "go-example", ".", folder=EXAMPLES / "go")
+    return [TARGET / "go-example"]
+
+
+@functools.cache
 def kcat():
     """kcat from conda-forge. Without micromamba, it is the one that the system has."""
     if shutil.which("kcat") and not shutil.which("micromamba"):

@@ -145,7 +145,7 @@ def fixture(name, words):
 
 fixture("pytest", lambda: [*python(), "-m", "pytest", "-q", "-p", "no:cacheprovider", EXAMPLES / "python"])
 fixture("node", lambda: kafkajs("orders.test.mjs"))
-fixture("go", lambda: ["go", "-C", EXAMPLES / "go", "test", "-count=1", "."])
+fixture("go", install.go_example)
 fixture("junit", lambda: ["mvn", "-q", "-B", "-f", EXAMPLES / "junit", "test"])
 
 
@@ -185,7 +185,7 @@ def main(parts):
         # Downloads overlap. If one fails, the tests that need it try again, and report the reason.
         install.TARGET.mkdir(parents=True, exist_ok=True)
         with ThreadPoolExecutor() as pool:
-            for job in [lambda: (java(), spring()), python, go]:
+            for job in [lambda: (java(), spring()), python, lambda: (go(), install.go_example())]:
                 pool.submit(job)
     results = [passes(name) for name in TESTS if not parts or any(part in name for part in parts)]
     is_fine = bool(results) and all(results)
