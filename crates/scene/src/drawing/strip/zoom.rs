@@ -84,6 +84,8 @@ impl Sheet<'_> {
                 FULL
             }
         };
+        // An empty sum of rates is -0.0, and a division by that would give a pitch of minus infinity.
+        let pitch_to_scroll = |per_s: f64| if per_s > 0.0 { MAX_SCROLL / per_s } else { FULL };
         // A log without a cursor has no backlog.
         let backlog = |log: &StripContent| {
             log.offsets
@@ -96,11 +98,15 @@ impl Sheet<'_> {
         // forecast, the scrolling is limited by its mean rate instead, in `planned`.
         let backlog_limit = pitch_to_show(contents.iter().map(backlog).max().unwrap_or(0));
         let per_s = contents.iter().map(|log| log.per_s).fold(0.0, f64::max) * self.speed;
-        let scroll_limit = if forecast.is_some() { FULL } else { MAX_SCROLL / per_s };
+        let scroll_limit = if forecast.is_some() {
+            FULL
+        } else {
+            pitch_to_scroll(per_s)
+        };
 
         // The pitch for the whole clip, and the pitch for this moment. Each leaves some headroom.
         let planned = forecast.map_or(FULL, |load| {
-            FORECAST_HEADROOM * pitch_to_show(load.backlog).min(MAX_SCROLL / load.per_s)
+            FORECAST_HEADROOM * pitch_to_show(load.backlog).min(pitch_to_scroll(load.per_s))
         });
         let wanted = (SCROLL_HEADROOM * scroll_limit)
             .min(BACKLOG_HEADROOM * backlog_limit)
