@@ -30,6 +30,7 @@ mod search;
 mod site;
 mod slides;
 mod stage;
+mod stage_foot;
 mod start;
 mod store;
 mod timeline;

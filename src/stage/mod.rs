@@ -1,12 +1,10 @@
-//! The stage around its picture: the tabs, the controls, the counters and the table of fixes.
+//! The stage around its picture: the tabs, the controls and the table of fixes.
 
 mod fields;
 mod fixes;
-mod foot;
 mod widget;
 
 pub use fixes::FixesTable;
-pub use foot::{Counters, StageFoot};
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
@@ -14,7 +12,8 @@ use partitura_draw::Rect;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::stage::StageTab;
-use partitura_scene::stage::{Control, Fallback, Slot, controls, tab_of};
+use partitura_scene::drawing::Slot;
+use partitura_scene::stage::{Control, Fallback, controls, tab_of};
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 

@@ -36,6 +36,7 @@ pub use hotspot::{Click, Hotspot};
 pub use legend::{LegendEntry, SAMPLE};
 pub(crate) use legend::{entries, log_symbols, sample_tile, shared_symbols};
 pub(crate) use sheet::Sheet;
+pub use slots::Slot;
 pub use state::ViewState;
 pub(crate) use strip::{
     LogPicture, ProducerCard, ReaderLine, RowBounds, StoredRecord, StripContent, StuckRecords, band, ribbon_from,
@@ -45,7 +46,6 @@ pub(crate) use strip::{
 use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
-use crate::stage::Slot;
 use crate::style::Style;
 use partitura_board::PartId;
 use partitura_draw::{ArrowKey, Layer, Rect, Shape, StaticPicture, Tile, ungrouped};

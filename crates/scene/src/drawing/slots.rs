@@ -1,14 +1,31 @@
 //! Keeps places in the picture free for the controls of the stage.
 
 use super::Sheet;
-use crate::stage::Slot;
 use partitura_draw::Rect;
+use partitura_engine::base::BrokerId;
 use partitura_run::stage::StageTab;
 
 /// The least width of a picture that has its controls in it, in pixels.
 const MIN_WIDTH: f64 = 860.0;
 /// The height of the row of controls above such a picture.
 const ROW_HEIGHT: f64 = 42.0;
+
+/// A place in the picture that is kept free for the controls of one thing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
+pub enum Slot {
+    Key(String),
+    Tail,
+    NewKey,
+    TopicName,
+    Topic,
+    GroupName,
+    Group,
+    Producer,
+    Service,
+    Isr,
+    Broker(BrokerId),
+}
 
 impl Sheet<'_> {
     /// Whether the picture is that of this tab of the stage, and is wide enough for its controls.

@@ -9,6 +9,7 @@ mod tests;
 
 pub use counters::{Counter, counters, fixes_as_text, tab_of};
 
+use crate::drawing::Slot;
 use crate::shown::ShownRun;
 use partitura_draw::Colour;
 use partitura_engine::base::BrokerId;
@@ -18,23 +19,6 @@ use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::stage::{KeyLoad, StageChange, StageTab};
 use std::rc::Rc;
-
-/// A place in the picture that is kept free for the controls of one thing.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[allow(missing_docs)] // Plain data.
-pub enum Slot {
-    Key(String),
-    Tail,
-    NewKey,
-    TopicName,
-    Topic,
-    GroupName,
-    Group,
-    Producer,
-    Service,
-    Isr,
-    Broker(BrokerId),
-}
 
 /// Where a control stands if the picture has no slot for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

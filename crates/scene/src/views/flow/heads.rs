@@ -3,8 +3,8 @@
 use super::layout::Layout;
 use super::output::Output;
 use super::{Flow, sources};
+use crate::drawing::Slot;
 use crate::drawing::{Click, Sheet};
-use crate::stage::Slot;
 use crate::symptom_marks::SymptomMark;
 use partitura_draw::{Ink, Point, Rect, Shape};
 use partitura_lesson::ViewId;

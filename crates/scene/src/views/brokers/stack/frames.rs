@@ -3,8 +3,8 @@
 use super::Stack;
 use super::layout::Shelf;
 use crate::drawing::Sheet;
+use crate::drawing::Slot;
 use crate::sessions::is_cut;
-use crate::stage::Slot;
 use crate::views::brokers::broker::{BrokerLook, add_hotspot, role_badges};
 use crate::views::brokers::controller;
 use crate::views::brokers::role::Role;

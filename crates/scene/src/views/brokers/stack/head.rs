@@ -1,8 +1,8 @@
 //! The line above the stack: the producers, the partition's name, and the records that it has lost.
 
 use super::{Stack, buffer};
+use crate::drawing::Slot;
 use crate::drawing::{Click, Sheet};
-use crate::stage::Slot;
 use crate::symptom_marks::SymptomMark;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
