@@ -151,7 +151,8 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
     test("the stage takes a name and a rate, compares the fixes, and steps to an election", { timeout }, async () => {
       await visit("#v1;scenario=stage;room=flow");
       await playUntil(() => has("rate-1"));
-      await driver.findElement(byId("key-name-1")).sendKeys(Key.chord(Key.CONTROL, "a"), "nike", Key.ENTER);
+      await press("key-name-1");
+      await driver.actions().sendKeys(Key.END, Key.BACK_SPACE.repeat(4), "nike", Key.ENTER).perform();
       await frames();
       await driver.findElement(byId("rate-1")).sendKeys(Key.END);
       await playUntil(async () => (await textOf("caption")).includes("hot key nike"));
