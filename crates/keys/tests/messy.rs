@@ -1,7 +1,7 @@
 //! A file as people save it gives the same keys as the clean one, or a refusal that names the line.
 
 use crate::files::read;
-use partitura_keys::{LayoutSource, Weight, check};
+use partitura_keys::{Format, LayoutSource, Weight, check, detect_with_header};
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -171,6 +171,25 @@ fn a_fence_a_title_or_spaces_behind_separators_change_no_key() {
     ] {
         assert_eq!(keys(text.as_bytes()), clean, "{text}");
     }
+}
+
+#[test]
+fn a_first_record_is_not_taken_for_a_command_or_a_title() {
+    for text in [
+        "job-1,kcat -b x\njob-2,ls\njob-1,pwd\njob-3,id\n",
+        "job-1::rpk topic -x\njob-2::ls\njob-1::pwd\njob-3::id\n",
+        "$ 5\n$ 7\n$ 5\n$ 9\n",
+        "New York\n\nBonn\nParis\nBonn\n",
+        "New York\nkey\nParis\nBonn\n",
+    ] {
+        assert_eq!(read(text.as_bytes()).1.rows, 4, "{text}");
+    }
+}
+
+#[test]
+fn a_file_that_is_said_to_have_no_header_has_no_title() {
+    let guess = detect_with_header(b"Rio de Janeiro\n\nBonn\nParis\nBonn\n", Format::List, false);
+    assert_eq!(guess.layout.dialect.skipped_lines, 0);
 }
 
 #[test]

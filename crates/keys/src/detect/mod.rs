@@ -106,7 +106,12 @@ pub fn detect_as(start: &[u8], format: Format) -> Guess {
 /// Guesses the fields for a format and a header that a person has chosen.
 #[must_use]
 pub fn detect_with_header(start: &[u8], format: Format, has_header: bool) -> Guess {
-    guess(&Start::from_bytes(start), format, Some(has_header))
+    let start = if has_header {
+        Start::from_bytes(start)
+    } else {
+        Start::without_title(start)
+    };
+    guess(&start, format, Some(has_header))
 }
 
 /// Guesses how the chosen fields are written: missing keys, quotes, encoding and decimal mark.

@@ -10,6 +10,7 @@ const MAX_TITLE_LINES: usize = 10;
 /// The number of lines that show the shape of a table.
 const TABLE_LINES: usize = 20;
 const TOOLS: [&str; 4] = ["kafka-console-consumer", "kcat ", "kafkacat ", "rpk "];
+const LAUNCHERS: [&str; 6] = ["docker ", "kubectl ", "sudo ", "bin/", "./", "/"];
 const PROMPT_ENDS: [&str; 5] = ["$ ", "# ", "% ", "> ", "❯ "];
 
 /// Returns the number of lines of the command with which `lines` begin, and the shell's prompt in front of it.
@@ -23,12 +24,19 @@ pub(super) fn command<'a>(lines: &[&'a str]) -> (usize, Option<&'a str>) {
     };
     let text = command.join(" ");
     let tool = TOOLS.iter().filter_map(|tool| text.find(tool)).min();
-    // The value of a record can have a command, too. A tab or JSON then comes before it.
-    let calls_tool = tool.is_some_and(|at| !text[..at].contains(['\t', '{']) && text[at..].contains(" -"));
+    // A record can have a command as its value, so only a prompt, a path or a launcher may come before the tool.
+    let begins_command = |before: &str| {
+        let is_prompted = PROMPT_ENDS.iter().any(|end| before.contains(end));
+        let is_launched = LAUNCHERS.iter().any(|launcher| before.starts_with(launcher));
+        before.is_empty() || ((is_prompted || is_launched) && !before.contains(['\t', '{', ',']))
+    };
+    let calls_tool = tool.is_some_and(|at| begins_command(&text[..at]) && text[at..].contains(" -"));
+    let is_script =
+        text.starts_with("$ ") && text[2..].starts_with(|first: char| first.is_alphabetic() || first == '.');
     let is_alone = !rest[length..]
         .iter()
         .any(|line| TOOLS.iter().any(|tool| line.contains(tool)));
-    if !(calls_tool && is_alone) && !text.starts_with("$ ") {
+    if !(calls_tool && is_alone) && !is_script {
         return (0, None);
     }
     let prompt_end = |end: &&str| Some(command[0].find(end)? + end.trim_end().len());
@@ -90,7 +98,7 @@ fn is_header_of(row: &[String], table: &[Vec<String>]) -> bool {
 fn is_above_list(title: &[&str], has_gap: bool, data: &[&str]) -> bool {
     let is_column_name = names::is_key(data[0]) && !data[1..].contains(&data[0]);
     let is_word = |line: &&str| !line.contains([' ', '\t']);
-    // A title has several words, and the keys below it have not.
-    let is_sentence = |line: &&str| line.contains(' ') && !line.contains('\t');
+    // A title has three words or more, and the keys below it have one. Two words may well be a key: `New York`.
+    let is_sentence = |line: &&str| line.split(' ').count() > 2 && !line.contains('\t');
     title.iter().all(is_sentence) && data.iter().all(is_word) && (has_gap || is_column_name)
 }

@@ -19,6 +19,15 @@ pub(super) struct Start {
 impl Start {
     /// Decodes the first bytes of a file, and leaves out all that is not data.
     pub(super) fn from_bytes(bytes: &[u8]) -> Self {
+        Self::new(bytes, preamble::title)
+    }
+
+    /// Like [`Start::from_bytes`], for a file whose first line the user has declared to be data.
+    pub(super) fn without_title(bytes: &[u8]) -> Self {
+        Self::new(bytes, |_| 0)
+    }
+
+    fn new(bytes: &[u8], title_lines: fn(&[&str]) -> usize) -> Self {
         let mut text = partitura_format::decode_lossy(&bytes[..bytes.len().min(MAX_BYTES)]);
         // A zero byte shows binary data, in which a CR is only a byte.
         let has_cr_line_ends = text.matches('\r').count() > 2 * text.matches('\n').count() && !text.contains('\0');
@@ -41,7 +50,7 @@ impl Start {
         let (command_lines, prompt) = preamble::command(&trimmed);
         let dialect = Dialect {
             has_cr_line_ends,
-            skipped_lines: command_lines + preamble::title(&trimmed[command_lines..]),
+            skipped_lines: command_lines + title_lines(&trimmed[command_lines..]),
             prompt: prompt.map(str::to_owned),
             ..Dialect::default()
         };
