@@ -2,7 +2,7 @@
 //!
 //! Chrome puts a `<font>` in place of each text node. Yew would go on writing to the detached node, and panic when it
 //! inserts something in front of it. So each such node is put back beside its translation, empty. As soon as Yew changes
-//! anything in that element, its translations are removed and its texts return. The browser then translates them anew.
+//! anything in that element, its translations are removed and its texts return. The browser then translates them again.
 
 use gloo::utils::body;
 use wasm_bindgen::prelude::*;

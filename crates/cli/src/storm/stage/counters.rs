@@ -63,7 +63,7 @@ impl Tally {
 
     /// Counts the acknowledged records that no leader has. `None` while a log cannot tell.
     pub(super) fn lost(&self, focus: Focus) -> Option<RangeInclusive<u64>> {
-        // A broker that starts again still looks like the leader that it was, but serves nobody.
+        // A broker that starts again still looks like the leader that it was, but answers no request.
         if focus.view().brokers.iter().any(|broker| broker.is_starting) {
             return None;
         }
