@@ -174,6 +174,8 @@ extern "C" {
     #[wasm_bindgen(js_namespace = partitura)]
     fn call(name: &str, function: &str, arguments: &Array) -> Promise;
     #[wasm_bindgen(js_namespace = partitura)]
+    fn compile(path: &str) -> Promise;
+    #[wasm_bindgen(js_namespace = partitura)]
     fn locate(path: &str) -> String;
     #[wasm_bindgen(js_namespace = partitura, js_name = takeImportRequest)]
     fn take_request() -> Option<Vec<web_sys::File>>;
@@ -224,6 +226,12 @@ pub fn thrown_message(thrown: &JsValue) -> String {
 pub async fn file_bytes(path: &str) -> Option<Vec<u8>> {
     let response = Request::get(&locate(path)).send().await.ok().filter(Response::ok)?;
     response.binary().await.ok()
+}
+
+/// Returns a wasm file of the site as a `WebAssembly.Module`, which is fetched and compiled only once. `None` if the file
+/// does not arrive, or is no wasm.
+pub async fn compiled_wasm(path: &str) -> Option<JsValue> {
+    JsFuture::from(compile(path)).await.ok()
 }
 
 /// Fetches a file of the site as text. `None` if the request fails, or the file is not UTF-8.

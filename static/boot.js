@@ -71,6 +71,8 @@ const partitura = {
   blob: async (name) => (await arrived([fetch(inSite(`./${name}`))]))[0].blob(),
   /** The module `FOLDER/NAME.js`. */
   module: (path) => once(`${path}.js`, (href) => import(anew(href))),
+  /** The compiled `FOLDER/NAME.wasm`. */
+  compile: (path) => once(path, async (href) => WebAssembly.compile(await (await fetch(href)).arrayBuffer())),
   /** Calls a function that the module `FOLDER/NAME.js` exports. */
   call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
   /** For `src/dialogs/import_cluster`, once for each request. */
@@ -154,6 +156,7 @@ async function start() {
   // The app's own download reports a failure.
   showProgress(wasm.clone().body.getReader()).catch(() => {});
   await app.default({ module_or_path: wasm });
+  app.start();
 }
 
 /** The host says only how large the packed file is, so the build writes the size into the bar. */

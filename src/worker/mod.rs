@@ -4,15 +4,16 @@
 //! and a failure does not affect the next task.
 
 mod actor;
+mod handle;
+mod message;
 
-use crate::browser::{file_bytes, file_text};
-use actor::{JobActor, WorkerMessage};
-use base64::prelude::{BASE64_STANDARD, Engine};
-use futures::StreamExt;
-use futures::future::{AbortHandle, Either, abortable, join, select};
-use gloo::file::{Blob, ObjectUrl};
-use gloo::timers::future::TimeoutFuture;
-use gloo::worker::{Registrable, Spawnable, WorkerBridge};
+#[cfg(target_arch = "wasm32")]
+pub use actor::register;
+pub use handle::JobWorker;
+
+use crate::browser::file_text;
+use futures::future::{AbortHandle, abortable};
+use handle::{MISSING, STOPPED};
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::Report;
 use partitura_jobs::{Job, JobReply, SentDesign, SentRun};
@@ -20,23 +21,7 @@ use partitura_judge::{Objection, TestOutcome, TestRun};
 use partitura_lesson::{Revision, Scenario, Solution};
 use partitura_run::metric_change::MetricChange;
 use partitura_run::stage::FixTable;
-use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 use yew::platform::spawn_local;
-
-const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
-const STOPPED: &str = "The run in the background has stopped with an error. Try again.";
-/// The end of the worker's script, which decodes and instantiates the wasm. The `atob` fallback for older browsers is
-/// much slower.
-const START: &str = "wasm_bindgen.initSync({ module: Uint8Array.fromBase64?.(wasm) ?? \
-    Uint8Array.from(atob(wasm), (letter) => letter.charCodeAt(0)) });";
-/// The timeout for starting a worker, because one that fails to start reports nothing. Its code is already loaded, so
-/// starting normally takes a second at most.
-const START_LIMIT_MS: u32 = 30_000;
-
-/// Registers this program as the Web Worker that runs the jobs.
-pub fn register() {
-    JobActor::registrar().register();
-}
 
 /// Returns how many workers a task with many runs should start: one per core, up to 8. More would only load more
 /// instances of the engine.
@@ -44,54 +29,7 @@ pub fn worker_count() -> usize {
     (gloo::utils::window().navigator().hardware_concurrency() as usize).clamp(1, 8)
 }
 
-/// A running Web Worker. When this handle is dropped, the worker ends its job and closes.
-pub struct JobWorker {
-    bridge: WorkerBridge<JobActor>,
-    messages: UnboundedReceiver<WorkerMessage>,
-}
-
 impl JobWorker {
-    /// Loads and starts a worker. `Err` holds a message for the user.
-    pub async fn start() -> Result<Self, String> {
-        // The page fetches the code, so that the worker starts wherever the page does, including offline and from a
-        // local file.
-        let (glue, wasm) = join(
-            file_text("worker/partitura-worker.js"),
-            file_bytes("worker/partitura-worker_bg.wasm"),
-        )
-        .await;
-        // Some hosts respond with an HTML page if a file is missing, so the wasm's magic number is checked.
-        let (glue, wasm) = glue
-            .zip(wasm.filter(|wasm| wasm.starts_with(b"\0asm")))
-            .ok_or(MISSING)?;
-        // The wasm is inlined in the script, because a worker of a page opened from a local file cannot fetch the
-        // page's Blobs.
-        let wasm = BASE64_STANDARD.encode(wasm);
-        let loader = format!("{glue}\nconst wasm = '{wasm}';\n{START}");
-        let loader = ObjectUrl::from(Blob::new_with_options(&*loader, Some("text/javascript")));
-
-        let (sender, mut messages) = unbounded();
-        let bridge = JobActor::spawner()
-            .callback(move |message| _ = sender.send_now(message))
-            .with_loader(true)
-            .as_module(false)
-            .spawn(&loader);
-        // The worker must report that it has started before the time limit.
-        match select(messages.next(), TimeoutFuture::new(START_LIMIT_MS)).await {
-            Either::Left((Some(WorkerMessage::Started), _)) => Ok(Self { bridge, messages }),
-            _ => Err(STOPPED.to_owned()),
-        }
-    }
-
-    /// Sends a job to the worker, and waits for its reply. `Err` holds a message for the user.
-    pub async fn run(&mut self, job: Job) -> Result<JobReply, String> {
-        self.bridge.send(job);
-        match self.messages.next().await {
-            Some(WorkerMessage::Reply(reply)) => *reply,
-            _ => Err(STOPPED.to_owned()),
-        }
-    }
-
     /// Finds the risks of a design, and returns them as objections. `Err` holds a message for the user.
     pub async fn find_objections(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
         match self.run(Job::FindRisks(design.clone())).await? {

@@ -2,10 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { exported, press, saved } from "./handouts.mjs";
-import { arrive, expect, id, open, pass, test } from "./support.mjs";
+import { arrive, expect, id, open, test } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;rate=5;at=5.000";
+const GLUE = /partitura-worker\.js$/;
 const WASM = /partitura-worker_bg\.wasm$/;
 
 async function choose(page, menu, name) {
@@ -16,9 +17,9 @@ async function choose(page, menu, name) {
 /** Lets the next worker run `instead` of taking its job with that number, from 1. */
 const onJob = (page, number, instead) =>
   page.route(
-    /partitura-worker\.js$/,
+    GLUE,
     async (route) => {
-      // The greeting of gloo-worker comes first.
+      // The compiled wasm comes first.
       const trap = `let jobs = -1; addEventListener("message", (event) => { if (++jobs === ${number}) { event.stopImmediatePropagation(); ${instead} } });`;
       await route.fulfill({ body: `${trap}\n${await (await route.fetch()).text()}` });
     },
@@ -29,17 +30,18 @@ test("a worker that does not arrive or dies is reported, and the next use tries 
   page,
   complaints,
 }) => {
-  complaints.allow(/ERR_FAILED|out of order|WebAssembly/);
+  complaints.allow(/ERR_FAILED|out of order|Unexpected token/);
   await open(page, RUN);
   // Each message differs from the one before, whose toast is still there.
   const failures = [
     [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
+    [() => page.route(GLUE, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "has stopped"],
+    [() => page.route(GLUE, (route) => route.abort(), { times: 1 }), "did not arrive"],
     [() => onJob(page, 2, 'throw new Error("out of order")'), "has stopped"],
-    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "did not arrive"],
   ];
   for (const [fail, message] of failures) {
     await fail();
-    const failed = page.waitForRequest(WASM);
+    const failed = page.waitForRequest(GLUE);
     await choose(page, "more", "CSV");
     await failed;
     await expect(page.getByRole("dialog")).toHaveCount(0);
@@ -70,16 +72,14 @@ test("an export shows its progress, and Cancel stops its worker", smoke, async (
   await expect.poll(() => page.workers()).toEqual([]);
 });
 
-test("a worker that does not start is reported after a while", async ({ page }) => {
+test("the worker's wasm is loaded once, unless the host has sent a page in its place", async ({ page }) => {
+  let loads = 0;
+  await page.route(WASM, (route) => (loads++ ? route.continue() : route.fulfill({ body: "<!doctype html>" })));
   await open(page, RUN);
-  await page.route(/partitura-worker\.js$/, (route) =>
-    route.fulfill({ body: "const wasm_bindgen = { initSync() {} };" }),
-  );
-  const started = page.waitForEvent("worker");
   await choose(page, "more", "CSV");
-  await started;
-  await pass(page, 30_000);
-  await expect(id(page, "toast")).toContainText("has stopped");
+  await expect(id(page, "toast")).toContainText("did not arrive");
+  expect(await exported(page, "CSV")).toBe(await exported(page, "CSV"));
+  expect(loads).toBe(2);
 });
 
 test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({
