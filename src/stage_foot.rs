@@ -1,6 +1,7 @@
 //! The foot of the stage: its steps through time, the history of the run, its counters, and what to try next.
 
 use crate::components::button::button;
+use crate::components::keyed_text::keyed_text;
 use crate::components::transport;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::timeline::{Scrubber, revert_button};
@@ -95,7 +96,7 @@ pub fn Counters() -> Html {
                    }| {
         html! {
             <div key={id} class={classes!(is_bad.then_some("bad"))}>
-                <dt>{ label }</dt>
+                <dt>{ keyed_text(&label, playback.run().world().dictionary()) }</dt>
                 <dd data-testid={format!("counter-{id}")} data-value={value.to_string()}>{ grouped(value) }</dd>
             </div>
         }

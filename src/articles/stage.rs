@@ -65,10 +65,15 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         has_panel.then_some("has-panel")
     );
     let has_time = true;
+    let line = status_line(
+        &caption::line(playback, &shown.symptoms),
+        run.world().dictionary(),
+        has_time,
+    );
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
-            <div class="caption">{ status_line(&caption::line(playback, &shown.symptoms), has_time) }{ caption::metric(playback) }</div>
+            <div class="caption">{ line }{ caption::metric(playback) }</div>
             <div class="stage-frame">{ picture }</div>
         </figure>
     })

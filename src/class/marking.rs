@@ -160,7 +160,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             <p class="practice-lead">{ FORGERY }{ " Nothing is sent to a server, or stored: save the CSV." }</p>
             <label class="on-screen">
                 { "Paste the links of Hand in, with any text around them, or drop their files here." }
-                <textarea class="field" rows="2" {oninput} />
+                <textarea class="field" rows="2" autocorrect="off" autocapitalize="off" {oninput} />
             </label>
             <div class="practice-buttons on-screen">
                 { file_button("Choose files", allows_multiple, &on_files) }

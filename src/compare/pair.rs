@@ -74,7 +74,9 @@ pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let own = context.shown(side);
     let other = context.shown(side.other());
-    let line = StatusLine::from_playback(&context.read().playback, side, &own.symptoms)
+    let page = context.read();
+    let keys = page.run(side).world().dictionary();
+    let line = StatusLine::from_playback(&page.playback, side, &own.symptoms)
         .map(|line| line.beside_other_run(&own.symptoms, &other.symptoms));
-    html! { <div class="side-status">{ line.map(|line| status_line(&line, false)) }</div> }
+    html! { <div class="side-status">{ line.map(|line| status_line(&line, keys, false)) }</div> }
 }

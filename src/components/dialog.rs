@@ -1,5 +1,6 @@
 //! A modal dialog. It is open for as long as the component is on the page.
 
+use crate::browser::has_attention;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -29,7 +30,12 @@ pub fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with(dialog.clone(), |dialog| {
         let dialog = dialog.cast::<HtmlDialogElement>();
-        let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
+        if let Some(dialog) = &dialog {
+            // Opening a dialog moves the focus into it, unless it is inert. That would scroll the page around a frame.
+            dialog.set_inert(!has_attention());
+            _ = dialog.show_modal();
+            dialog.set_inert(false);
+        }
         // The browser restores the previous focus only if the dialog is closed, not if it is just removed.
         move || dialog.iter().for_each(HtmlDialogElement::close)
     });

@@ -11,6 +11,7 @@ pub mod focus;
 pub mod form;
 pub mod header;
 pub mod icon;
+pub mod keyed_text;
 pub mod menu;
 pub mod metric;
 pub mod new_tab;

@@ -4,6 +4,7 @@ use super::fields::{NameField, RateSlider};
 use crate::browser::under;
 use crate::components::button::button;
 use crate::components::icon::Icon;
+use crate::components::keyed_text::keyed_text;
 use crate::context::{MenuKind, RunContext};
 use partitura_run::intent::Intent;
 use partitura_scene::stage::{Control, Widget};
@@ -17,7 +18,8 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
         Some(intent) => on_intent.reform(move |_: MouseEvent| intent.clone()),
         None => Callback::noop(),
     };
-    let name = html! { <span class="name" aria-hidden="true">{ label }</span> };
+    let name = keyed_text(label, context.read().playback.run().world().dictionary());
+    let name = html! { <span class="name" aria-hidden="true">{ name }</span> };
     let (class, inner) = match control.widget.clone() {
         Widget::Button(intent) => {
             let button = button("quiet", id.clone()).disabled(intent.is_none());

@@ -24,6 +24,7 @@ for (const [address, shown] of [
   ["?embed#v1;scenario=broker-dies", ".slide"],
   ["#handbook;chapter=keys;heading=clients-differ", "#app h2"],
   ["#console", ".console"],
+  ["#calculator", "dialog"],
 ]) {
   test(`${address} in a frame neither scrolls its host nor takes the focus`, async ({ page, site }) => {
     const frame = await host(page, site, address);

@@ -79,6 +79,7 @@ test("a translated stage follows its run, and keeps its keys and commands", asyn
       await page.evaluate(translate);
       await expect(id(page, "caption")).toContainText(headline);
     });
+    if (index === 0) await expect(id(page, "caption")).toContainText("hot key »book");
   }
   await expect(id(page, "caption")).toContainText("«");
 

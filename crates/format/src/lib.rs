@@ -13,6 +13,7 @@ mod count;
 mod decode;
 mod estimate;
 mod names;
+mod sentence;
 mod share;
 mod size;
 mod table;
@@ -26,6 +27,7 @@ pub use count::{
 pub use decode::{Charset, Decoder, decode, decode_lossy, to_utf8};
 pub use estimate::{bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 pub use names::shortened_among;
+pub use sentence::split_at_names;
 pub use share::{percent_exact, percent_rounded, ratio_rounded};
 pub use size::bytes_down;
 pub use text::{capitalised, joined, listed, listed_up_to, shortened};

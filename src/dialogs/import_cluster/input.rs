@@ -83,6 +83,7 @@ pub fn PasteBox(PasteBoxProps { on_paste, is_empty }: &PasteBoxProps) -> Html {
                     ref={area}
                     class="field"
                     rows="1"
+                    autocorrect="off"
                     placeholder="Paste here"
                     aria-label="Paste here"
                     {onpaste}

@@ -128,6 +128,7 @@ impl Component for SendForm {
                             class="field"
                             type="text"
                             placeholder="Goal!"
+                            autocorrect="off"
                             autocomplete="off"
                             data-testid="send-value"
                             value={self.value.clone()}
