@@ -150,12 +150,30 @@ impl Comparison {
             "lag: deleted commits",
             committed.is_none() && focus.reads().processed > 0 && focus.own_apps().next().is_none(),
         );
+        // A consumer also processes what it has fetched before the log removed it.
+        let mut at_most = waiting + removed_after_fetch(focus, id, log);
+        // After a reset, it first finishes the removed records of its last poll.
+        if let Some(reset) = events.resets.get(&id).filter(|_| log.start() > 0) {
+            let processed_to = events.processed_to.get(&id).copied().unwrap_or(Offset::ZERO);
+            at_most += reset.since(processed_to).offsets();
+        }
         let has_workers = focus.consumer_apps_of(group.name()).any(|(_, app)| app.has_workers());
         Some(Recount {
             committed_lag: end.since(resumes_at).offsets(),
-            waiting: if has_workers { 0..=waiting } else { waiting..=waiting },
+            waiting: if has_workers { 0..=at_most } else { waiting..=at_most },
         })
     }
+}
+
+/// Counts the offsets that a consumer of the shown group has fetched and not processed, and that have no record in `log`.
+pub(in crate::storm) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
+    let owned = focus
+        .consumers_of(focus.group().name())
+        .flat_map(|(_, consumer)| consumer.owned());
+    let held = owned.filter(|owned| owned.partition == id && log.may_have_removed(owned.processed));
+    held.map(|owned| owned.buffered - log.records_in(owned.processed..owned.processed + owned.buffered, false))
+        .max()
+        .unwrap_or(0)
 }
 
 /// Returns the partition's log, its high watermark, and whether a leader has them. Without a leader, the replicas must

@@ -15,7 +15,7 @@ use super::differences::outcome;
 use super::stage;
 use compare::Comparison;
 pub(super) use events::EventCounts;
-pub(super) use lags::recount_waiting;
+pub(super) use lags::{recount_waiting, removed_after_fetch};
 pub(super) use logs::{TopicBacklog, has_other_writers, read as read_backlogs};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;

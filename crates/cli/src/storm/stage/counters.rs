@@ -125,6 +125,7 @@ pub(super) fn expected(
             return Some(stored..=stored + in_place.count() as u64);
         }
         "lag" => return recount_waiting(focus, &evidence.counts),
+        // The trace has no event for each record that is held back, so a test of `run` counts these.
         "at-source" => focus.view().producers.iter().map(|producer| producer.backlog).sum(),
         id => panic!("invariant counter-is-checked: {id}"),
     };

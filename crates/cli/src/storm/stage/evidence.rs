@@ -1,7 +1,7 @@
 //! The facts that sentences are checked against. They come from the trace, the logs and the metadata.
 
 use super::counters::Tally;
-use crate::storm::screen::EventCounts;
+use crate::storm::screen::{EventCounts, removed_after_fetch};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;
@@ -247,9 +247,10 @@ impl Evidence {
             let committed = self.commits.get(&id).copied().flatten();
             // A group without a commit has all records ahead of it.
             let next = self.position(focus, id).or(committed).unwrap_or(Offset::ZERO);
-            // The lag leaves out what compaction has removed, even if the consumer has fetched it before.
+            // The lag leaves out what the log has removed, unless the consumer has fetched it before.
             if replica.log.may_have_removed(next) {
-                return replica.log.records_in(next..replica.high_watermark, false);
+                let stored = replica.log.records_in(next..replica.high_watermark, false);
+                return stored + removed_after_fetch(focus, id, &replica.log);
             }
             replica.high_watermark.since(next).offsets()
         };

@@ -12,7 +12,7 @@ use crate::apps::application::{CallName, FailurePolicy, WorkerOrder};
 use crate::apps::ctx::AppCtx;
 use crate::base::{EventId, KeyId, Micros, Offset, PartitionId, ShortMap};
 use crate::client::consumer::RecordRange;
-use crate::log::{FailureWhy, Record};
+use crate::log::{FailureWhy, LogEntry, Record};
 use crate::node::{Alarm, AppTimer};
 use std::collections::VecDeque;
 use std::iter::once;
@@ -234,6 +234,16 @@ impl ConsumerApp {
             }
         }
         begun
+    }
+
+    /// Returns the batches of a partition that the process has fetched, each with offsets that it has yet to finish.
+    pub(crate) fn held_batches(&self, partition: PartitionId) -> impl Iterator<Item = (&LogEntry, Range<Offset>)> {
+        let polled = self.state.work.iter().chain(self.state.workers.unfinished());
+        let polled = polled.filter(move |run| run.partition == partition && run.from < run.to);
+        let buffered = self.consumer.slot(partition).into_iter();
+        polled
+            .map(|run| (&run.entry, run.offsets()))
+            .chain(buffered.flat_map(|slot| self.consumer.buffered_batches(slot)))
     }
 
     /// Returns how many records the application can process at a time. With a large backlog this is the number of busy

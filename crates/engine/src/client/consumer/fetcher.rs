@@ -18,6 +18,7 @@ use crate::wire::{
     RequestBody, ServedBy,
 };
 use std::collections::VecDeque;
+use std::ops::Range;
 use tiny_sort::stable::sort_by_key;
 
 /// Fetched records of one partition that are not all handed out yet (`CompletedFetch`).
@@ -290,6 +291,17 @@ impl TopicPartitionState {
 }
 
 impl Consumer {
+    /// The fetched batches of a partition that `poll()` has yet to return, each with its offsets that are left.
+    pub(crate) fn buffered_batches(&self, slot: usize) -> impl Iterator<Item = (&LogEntry, Range<Offset>)> {
+        let position = self.fetcher.owned[slot].position;
+        let fetches = self.fetcher.completed.iter().filter(move |fetch| fetch.slot == slot);
+        let entries = fetches.flat_map(|fetch| {
+            let left = fetch.entries[fetch.next..].iter();
+            left.filter(|entry| !fetch.aborted.contains(entry))
+        });
+        entries.map(move |entry| (entry, position.max(entry.base_offset)..entry.end_offset()))
+    }
+
     /// The fetched records that `poll()` has not returned yet.
     pub(crate) fn buffered_records(&self) -> impl Iterator<Item = &Record> {
         self.fetcher.completed.iter().flat_map(|fetch| {

@@ -17,7 +17,12 @@ impl Aborted {
     /// Whether the batch belongs to an aborted transaction. The broker sends such batches, and the client drops them.
     #[inline]
     pub(super) fn has(&self, entry: &LogEntry, ctx: &Ctx) -> bool {
-        self.0.iter().any(|aborted| aborted.contains(entry)) && !ctx.has_bug(Bug::AbortedDelivered)
+        self.contains(entry) && !ctx.has_bug(Bug::AbortedDelivered)
+    }
+
+    #[inline]
+    pub(super) fn contains(&self, entry: &LogEntry) -> bool {
+        self.0.iter().any(|aborted| aborted.contains(entry))
     }
 }
 

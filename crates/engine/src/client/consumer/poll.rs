@@ -43,6 +43,11 @@ impl RecordRange {
     pub(crate) fn records(&self) -> &[Record] {
         &self.entry.batch.records()[self.from as usize..self.to as usize]
     }
+
+    /// The offsets from the first record to the end of the last one. There must be a record.
+    pub(crate) fn offsets(&self) -> std::ops::Range<Offset> {
+        self.entry.offset_at(self.from as usize)..self.entry.offset_at(self.to as usize - 1) + 1
+    }
 }
 
 impl Consumer {

@@ -3,7 +3,7 @@
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{Micros, NodeId, Offset, PartitionId};
-use crate::log::Log;
+use crate::log::{Log, LogEntry};
 use crate::server::coordinator::Group;
 use crate::sim::{AuthoritativeReplica, Focus, ReadableLog, RealMember};
 use std::ops::Range;
@@ -37,6 +37,8 @@ pub(super) struct Backlog {
     unstable: u64,
     /// The records after `next` that workers have finished already.
     finished_ahead: u64,
+    /// The records that the consumer has fetched and will still process, although the log has removed them since.
+    only_fetched: u64,
 }
 
 /// Within one version a log only grows.
@@ -44,7 +46,7 @@ type LogVersion = (AuthoritativeReplica, u32);
 
 impl Backlog {
     pub(super) fn waiting(&self) -> u64 {
-        (self.stable + self.unstable).saturating_sub(self.finished_ahead)
+        (self.stable + self.unstable + self.only_fetched).saturating_sub(self.finished_ahead)
     }
 }
 
@@ -167,7 +169,27 @@ impl<'w> GroupReader<'w> {
             stable,
             unstable: count(stable_end.max(next)..end),
             finished_ahead: finished.map(|(offsets, _)| count(offsets)).sum(),
+            only_fetched: match consumer {
+                // The position does not tell: a reset moves it past the records that the last poll has returned.
+                Some(number) if log.may_have_removed(Offset::ZERO) => self.only_fetched(number, id, log),
+                _ => 0,
+            },
         }
+    }
+
+    /// Counts the records that a simulated consumer holds and has not finished, and that `log` no longer has.
+    fn only_fetched(&self, number: u8, id: PartitionId, log: &Log) -> u64 {
+        let Some(app) = self.focus.consumer_app(number) else {
+            return 0;
+        };
+        let removed = |(entry, offsets): (&LogEntry, Range<Offset>)| {
+            let held = entry.index_of(offsets.end) - entry.index_of(offsets.start);
+            (held as u64).saturating_sub(log.records_in(offsets, false))
+        };
+        let held = app.held_batches(id);
+        held.filter(|(_, offsets)| log.may_have_removed(offsets.start))
+            .map(removed)
+            .sum()
     }
 
     /// Returns the records that have arrived between two backlogs, and those that were finished. An abort takes its
@@ -183,7 +205,8 @@ impl<'w> GroupReader<'w> {
         if now.consumer.is_none() || now.consumer != earlier.consumer {
             return (arrived, 0);
         }
-        let finished = count(earlier.next..now.next) + now.finished_ahead;
+        let of_removed = earlier.only_fetched.saturating_sub(now.only_fetched);
+        let finished = count(earlier.next..now.next) + now.finished_ahead + of_removed;
         (arrived, finished.saturating_sub(earlier.finished_ahead))
     }
 }

@@ -42,8 +42,8 @@ pub struct PartitionProgress {
     pub committed_lag: Option<OffsetSpan>,
     /// The age of the oldest record in `committed_lag`, if there is one.
     pub lag_us: Option<Micros>,
-    /// The records before the end that the group has yet to process. Markers, deleted records and aborted ones that the
-    /// group will skip do not count.
+    /// The records before the end that the group has yet to process. Markers and aborted records that the group will
+    /// skip do not count. Deleted ones count only if the consumer has fetched them before.
     pub waiting: u64,
     /// Whether the log has deleted offsets that the group has not reached. They still count in `committed_lag`.
     pub has_deleted_ahead: bool,
