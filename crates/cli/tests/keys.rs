@@ -328,3 +328,14 @@ fn headers_are_not_taken_for_keys_after_grep_has_numbered_the_lines() {
         refusal(&Temporary::new("grep", (0..40).map(record).collect::<String>()));
     }
 }
+
+#[test]
+fn a_file_past_the_size_limit_is_refused_unread() {
+    let path = Temporary::new("huge.txt", "a\n");
+    // The file is sparse, so it takes no space.
+    let file = std::fs::File::options().write(true).open(&*path).unwrap();
+    file.set_len((16 << 30) + 1).unwrap();
+    let output = keys(&path, &[]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8(output.stderr).unwrap().contains("larger than 16 GB"));
+}

@@ -167,6 +167,8 @@ fn a_fence_a_title_or_spaces_behind_separators_change_no_key() {
         "Keys of today\nkey\ncart-1\ncart-2\ncart-1\n",
         "Keys of today\t\n\t\ncart-1\tnew\ncart-2\tpaid\ncart-1\tsent\n",
         "Exported:,2027-01-05\n,\nkey,value\ncart-1,a\ncart-2,b\ncart-1,c\n",
+        "cart-1\tnew\n\t\ncart-2\tpaid\ncart-1\tsent\n\t\n",
+        "cart-1\t2\n\t\ncart-2\t1\n\t\n",
         "value, key\na, cart-1\nb, cart-2\nc, cart-1\n",
     ] {
         assert_eq!(keys(text.as_bytes()), clean, "{text}");

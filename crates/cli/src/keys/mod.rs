@@ -170,13 +170,22 @@ pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
 /// Detects the layout from the start of the file, and reads the whole file. Fails if the file seems to be misread.
 fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     const START_BYTES: u64 = 64 << 10;
+    const MAX_BYTES: u64 = 16 << 30;
     const MAX_BYTES_WITHOUT_KEY: u64 = 16 << 20;
     let name = args.file.display();
     let cannot = |error: io::Error| Failure::BadInput(format!("{name}: cannot read the file: {error}"));
+    let too_large = || {
+        let limit = "the input is larger than 16 GB, which is the limit. A sample is enough to find hot keys";
+        Failure::BadInput(format!("{name}: {limit}"))
+    };
     let mut file: Box<dyn Read> = if args.file.as_os_str() == "-" {
         Box::new(io::stdin().lock())
     } else {
-        Box::new(File::open(&args.file).map_err(cannot)?)
+        let file = File::open(&args.file).map_err(cannot)?;
+        if file.metadata().map_err(cannot)?.len() > MAX_BYTES {
+            return Err(too_large());
+        }
+        Box::new(file)
     };
 
     let mut start = Vec::new();
@@ -197,6 +206,9 @@ fn read(args: &Args) -> Result<(Reading, Import), Failure> {
             Ok(0) => break,
             Ok(read) => {
                 let progress = importer.push(&chunk[..read]);
+                if progress.bytes > MAX_BYTES {
+                    return Err(too_large());
+                }
                 // The check below refuses such an input, which may be endless.
                 if progress.bytes > MAX_BYTES_WITHOUT_KEY && progress.bad > 0 && progress.bad == progress.rows {
                     break;

@@ -19,7 +19,8 @@ const MAX_BACKTRACKS: u32 = 16;
 pub(super) struct Delimited {
     parser: Reader,
     separator: u8,
-    has_header: bool,
+    /// Whether a row of only tabs is a record, as in a dump whose records can lack a key and a value.
+    pub(super) has_empty_records: bool,
     /// Whether the next row is the header.
     header: bool,
     /// The number of columns in the first row, which may be the header. Empty ones at its end do not count.
@@ -57,7 +58,7 @@ impl Delimited {
         Self {
             parser: parser(separator),
             separator,
-            has_header: header,
+            has_empty_records: false,
             header,
             width: None,
             at_start: true,
@@ -141,10 +142,9 @@ impl Delimited {
         Next::Row(length)
     }
 
-    /// Whether a row has only separators and spaces. In a tool's dump, a tab alone is a record without a key or a value.
+    /// Whether a row has only separators and spaces.
     fn is_empty_row(&self, row: &[u8]) -> bool {
-        let is_dump = self.separator == b'\t' && !self.has_header;
-        let is_padding = |byte: &u8| b" \r\n".contains(byte) || (*byte == self.separator && !is_dump);
+        let is_padding = |byte: &u8| b" \r\n".contains(byte) || (*byte == self.separator && !self.has_empty_records);
         row.iter().all(is_padding)
     }
 

@@ -207,7 +207,11 @@ impl Importer {
         let first_line = lines_to_skip as u64 + 1;
         let reader = match &layout.format {
             Format::Delimited(separator) => {
-                Reader::Delimited(Box::new(Delimited::new(*separator, has_header, first_line)))
+                let mut rows = Delimited::new(*separator, has_header, first_line);
+                // A spreadsheet writes an empty row as tabs, too. Only other records without a key show a tool's dump.
+                let has_empty_keys = layout.key_form.none.as_deref() == Some("");
+                rows.has_empty_records = *separator == b'\t' && !has_header && has_empty_keys;
+                Reader::Delimited(Box::new(rows))
             }
             Format::List => Reader::Lines(Lines::new("\n", has_header, first_line)),
             // JSON never has a header.
