@@ -421,7 +421,7 @@ impl Playback {
                 self.pause_at = None;
                 self.reset_lookahead();
             }
-            Intent::ChooseKey(index) => self.stage.key = index,
+            Intent::ChooseKey(index) => self.stage.key = Some(index),
             Intent::CompareFixes(is_open) => self.stage.fixes_us = is_open.then(|| self.moment()),
             Intent::PlayFix(fix) => return self.play_fix(fix),
             Intent::CompareAcks => return self.compare_acks().unwrap_or_else(IntentOutcome::Refused),

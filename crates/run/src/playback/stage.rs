@@ -13,8 +13,8 @@ use partitura_lesson::ViewId;
 pub(super) struct StageState {
     /// `None` until the user has chosen one, or has pressed a button of one.
     pub(super) tab: Option<StageTab>,
-    /// The index of the chosen key among the named ones.
-    pub(super) key: usize,
+    /// The index of the chosen key among the named ones. `None` until the user has chosen or changed one.
+    pub(super) key: Option<usize>,
     /// The moment from which the open table compares the fixes.
     pub(super) fixes_us: Option<Micros>,
     /// Whether a link has opened the stage, and the run has yet to arrive at its moment.
@@ -50,9 +50,19 @@ impl Playback {
         self.stage_tab().view()
     }
 
-    /// The index of the key that the controls for one key are about. After an undo, it can be past the last named key.
+    /// The index of the key that the controls for one key are about: the chosen one, or else the busiest. After an undo,
+    /// it can be past the last named key.
     pub fn stage_key(&self) -> usize {
-        self.stage.key
+        let busiest = || {
+            let keys = KeyLoad::new(self.run().focus())?.named;
+            let highest = keys.iter().map(|key| key.rate).max()?;
+            keys.iter().position(|key| key.rate == highest)
+        };
+        match self.stage.key {
+            Some(index) => index,
+            None if self.mode.is_stage() => busiest().unwrap_or(0),
+            None => 0,
+        }
     }
 
     /// What a link says about the stage; `None` in any other mode.
@@ -84,10 +94,10 @@ impl Playback {
             Ok(Effect::Live(commands)) => self.act(&commands, ActionOrigin::Menu),
         };
         match change {
-            StageChange::Key(_, KeyChange::Remove) => self.stage.key = 0,
-            StageChange::Key(index, _) => self.stage.key = *index,
+            StageChange::Key(_, KeyChange::Remove) => self.stage.key = None,
+            StageChange::Key(index, _) => self.stage.key = Some(*index),
             StageChange::AddKey(_) => {
-                self.stage.key = KeyLoad::new(self.run().focus()).map_or(0, |load| load.named.len() - 1);
+                self.stage.key = KeyLoad::new(self.run().focus()).map(|load| load.named.len() - 1);
             }
             _ => {}
         }

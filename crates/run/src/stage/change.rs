@@ -94,6 +94,8 @@ partitura_format::table! {
     pub enum RecordKind: &'static str {
         /// It goes to the partition whose replicas the stage shows.
         ToFirstPartition = "your record",
+        /// It goes there, too, just before the leader crashes.
+        BeforeCrash = "last write",
         /// It is like any other.
         Good = "good",
         /// The service fails twice for it.
@@ -294,7 +296,7 @@ pub(crate) fn send(run: &Run, kind: RecordKind) -> Result<Vec<Command>, String> 
         is_plain && partition_for_key(key.as_bytes(), focus.partition_count().max(1).into()) == 0
     };
     let key = match kind {
-        RecordKind::ToFirstPartition => keys.find(goes_to_first),
+        RecordKind::ToFirstPartition | RecordKind::BeforeCrash => keys.find(goes_to_first),
         RecordKind::Good | RecordKind::FailsTwice => keys.next(),
         RecordKind::PoisonPill => Some(POISON_KEY.to_owned()),
     };
@@ -305,7 +307,8 @@ pub(crate) fn send(run: &Run, kind: RecordKind) -> Result<Vec<Command>, String> 
         commands.extend(commands_for(run, &[(Setting::FAILURE_TIMES, &rule)])?.unwrap_or_default());
     }
     // If no key leads to the partition, the record names it.
-    let partition = (kind == RecordKind::ToFirstPartition && key.is_none()).then_some(0);
+    let is_for_first = matches!(kind, RecordKind::ToFirstPartition | RecordKind::BeforeCrash);
+    let partition = (is_for_first && key.is_none()).then_some(0);
     commands.push(Command::Send { key, value, partition });
     if kind == RecordKind::PoisonPill {
         commands.push(Setting::POISON.command(&format!("key:{POISON_KEY}"))?);

@@ -10,6 +10,11 @@ use std::ops::Range;
 /// The greatest height of a badge's frame, in multiples of its font size. Anything higher is a card.
 const MAX_BADGE_EMS: f64 = 1.7;
 
+impl Sheet<'_> {
+    /// The layer of a key's hash calculation. None of its labels is held, because an old key beside a new hash is false.
+    pub(crate) const CALCULATION: &'static str = "hash";
+}
+
 /// A label of the last drawing.
 #[derive(Debug, Clone)]
 struct ShownLabel {
@@ -126,6 +131,9 @@ struct FoundLabel {
 /// they come and go with it.
 fn labels_of(layer: &Layer) -> Vec<FoundLabel> {
     let mut labels = Vec::new();
+    if layer.id == Sheet::CALCULATION {
+        return labels;
+    }
     for (index, shape) in layer.shapes.iter().enumerate() {
         let (group, label) = match shape {
             Shape::Text(label) => (0, label),

@@ -4,10 +4,12 @@ use super::*;
 use crate::drawing::film::{Film, SECOND, lesson_steps};
 use crate::drawing::tests::drawing;
 use crate::playing::{open_link, open_step};
+use partitura_draw::{RecordLook, Shape};
 use partitura_lesson::Scenario;
 use partitura_run::Side;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::playback::IntentOutcome;
+use partitura_run::preset::Preset;
 use partitura_run::stage::{KeyChange, StageLink};
 
 const DESKTOP: (f64, f64) = (1280.0, 480.0);
@@ -171,6 +173,40 @@ fn the_counters_follow_a_poison_pill() {
     assert_eq!(values("failure.policy=stop"), [1, 1, 0, 0]);
     assert_eq!(values("failure.policy=retry-topics"), [1, 1, 0, 0]);
     assert_eq!(values("failure.policy=retry-topics;retry.delays.ms=500"), [1, 0, 1, 0]);
+}
+
+#[test]
+fn only_a_record_that_is_lost_looks_lost_also_after_an_earlier_loss() {
+    let mut film = Film::new(stage(StageTab::Failover, ";acks=1"), DESKTOP);
+    let mut looks_after = |intents: &[Intent]| {
+        for intent in intents {
+            film.press(intent.clone());
+            (0..200).for_each(|_| film.wait(SECOND / 10));
+        }
+        let leader = film.playback.run().focus().view().partitions[0].leader.unwrap();
+        film.press(Intent::CrashAtWorstMoment(leader));
+        (0..150).for_each(|_| film.wait(SECOND / 10));
+        let has = |look| film.drawing.logs.iter().any(|log| log.looks.contains(&look));
+        [RecordLook::Lost, RecordLook::Void].map(has)
+    };
+    assert!(looks_after(&[])[0]);
+    let repair = [Intent::Try(Preset::RestartBroker), set(Setting::ACKS, "all")];
+    assert_eq!(looks_after(&repair), [false, true]);
+}
+
+#[test]
+fn the_calculation_never_shows_one_key_with_the_hash_of_another() {
+    let mut film = Film::new(stage(StageTab::Keys, ""), DESKTOP);
+    film.press(Intent::TogglePlay);
+    for (index, key) in [(1, "\"lamp\""), (2, "\"pen\""), (3, "\"mug\"")] {
+        film.press(Intent::ChooseKey(index));
+        (0..6).for_each(|_| film.wait(SECOND / 10));
+        let quoted = film.frame().into_iter().filter_map(|one| match &*one.shape {
+            Shape::Text(label) if label.text.starts_with('"') => Some(label.text.clone()),
+            _ => None,
+        });
+        assert_eq!(Vec::from_iter(quoted), [key]);
+    }
 }
 
 mod sweep {

@@ -77,7 +77,7 @@ impl Playback {
         let is_stage = self.mode().is_stage();
         // The stage's stream is slow or off, so it may bring the leader no record in time.
         let sends = if is_stage && first_leader(self.run().focus()) == Some(broker) {
-            send(self.run(), RecordKind::ToFirstPartition)?
+            send(self.run(), RecordKind::BeforeCrash)?
         } else {
             Vec::new()
         };

@@ -8,11 +8,14 @@ use crate::process::ProcessStatus;
 use crate::rates::stored_per_s;
 use crate::target::Target;
 use partitura_draw::{Ink, Pitch, Placement, RecordLook, Rect, Shape, Strip};
-use partitura_engine::base::{Micros, Offset};
-use partitura_engine::log::Log;
+use partitura_engine::base::{Micros, Offset, RecordId};
+use partitura_engine::log::{Log, LogEntry};
 use partitura_engine::observe::{BrokerView, ReplicaView, TruncationView};
+use partitura_engine::sim::Focus;
 use partitura_format::grouped;
 use partitura_lesson::Detail;
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
 /// How long a truncation is shown, in virtual time.
@@ -186,10 +189,10 @@ impl<'v> Replica<'v> {
     ) -> Rect {
         let view = self.view;
         let focus = sheet.focus;
-        let is_acknowledged = |offset| {
-            focus
-                .record_in(row.id, self.log, offset)
-                .is_some_and(|record| record.acknowledged)
+        let retried = LazyCell::new(|| leaders_records_from(focus, view.partition, view.diverges_at));
+        let is_lost = |offset| {
+            let record = focus.record_in(row.id, self.log, offset);
+            record.is_some_and(|record| record.acknowledged && !retried.contains(&(record.subject, record.sequence)))
         };
         // After a crash, a broker has only the high watermark of its last checkpoint.
         let known = sheet
@@ -198,9 +201,9 @@ impl<'v> Replica<'v> {
             .known_high_watermark(self.broker.id, view.partition);
         let is_uncommitted = |offset| offset >= view.high_watermark.max(known);
         let look = |record: &StoredRecord| match record.offset {
-            // From `diverges_at` on, the leader does not have the records. An acknowledged one is lost, unless the new
-            // leader has acknowledged its retry: then `row.lost` is 0.
-            offset if offset >= view.diverges_at && row.lost > 0 && is_acknowledged(offset) => RecordLook::Lost,
+            // From `diverges_at` on, the leader has other records. An acknowledged one is lost, unless the new leader
+            // has stored its retry.
+            offset if offset >= view.diverges_at && row.lost > 0 && is_lost(offset) => RecordLook::Lost,
             offset if offset >= view.diverges_at => RecordLook::Void,
             offset if row.duplicates.contains(&offset) => RecordLook::Again,
             // Only a record with a cell of its own is marked. In a zoomed-out strip the records merge into a band.
@@ -281,4 +284,13 @@ impl<'v> Replica<'v> {
         let hotspot = sheet.hotspot(format!("cell-{}", self.id()), bounds, description, Click::on(target));
         hotspot.metrics = descriptions::offsets(row.partition, self.view, self.behind);
     }
+}
+
+/// Returns the first records of a partition's leader from `offset` on. A producer's retries come before its new records.
+fn leaders_records_from(focus: Focus, partition: u16, offset: Offset) -> BTreeSet<RecordId> {
+    const MAX_RECORDS: usize = 2_000;
+    let leader = focus.leader_of(partition).into_iter();
+    let entries = leader.flat_map(|leader| leader.log().entries_from(offset));
+    let records = entries.flat_map(LogEntry::records).take(MAX_RECORDS);
+    records.map(|(_, record)| record.id()).collect()
 }

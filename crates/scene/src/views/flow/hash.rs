@@ -293,7 +293,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
         shapes.insert(0, Ink::Edge.stroke(1.5).path(stem));
     }
     shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 9.0));
-    sheet.layer("hash", shapes);
+    sheet.layer(Sheet::CALCULATION, shapes);
 
     let description = Vec::from_iter(chains.iter().map(HashChain::description)).join(" ");
     // Only a calculation links to the view *Keys*. A chain without steps shows a rule, or hides its result.
