@@ -96,7 +96,7 @@ pub fn Counters() -> Html {
                    }| {
         html! {
             <div key={id} class={classes!(is_bad.then_some("bad"))}>
-                <dt>{ keyed_text(&label, playback.run().world().dictionary()) }</dt>
+                <dt>{ keyed_text(&label, playback.run().focus()) }</dt>
                 <dd data-testid={format!("counter-{id}")} data-value={value.to_string()}>{ grouped(value) }</dd>
             </div>
         }

@@ -65,11 +65,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
         has_panel.then_some("has-panel")
     );
     let has_time = true;
-    let line = status_line(
-        &caption::line(playback, &shown.symptoms),
-        run.world().dictionary(),
-        has_time,
-    );
+    let line = status_line(&caption::line(playback, &shown.symptoms), run.focus(), has_time);
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }

@@ -2,14 +2,17 @@
 
 use super::note_on_board;
 use crate::context::RunContext;
-use crate::worker::{AbortOnDrop, JobWorker, spawn_until_dropped, worker_count};
+use crate::worker::{AbortOnDrop, JobWorker, spawn_until_dropped, warm_up, worker_count};
 use futures::future::try_join_all;
+use gloo::timers::callback::Timeout;
 use partitura_jobs::SentDesign;
 use partitura_judge::{Design, Examination, Replay, TestOutcome};
 use partitura_run::Plan;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store};
+
+const WARM_UP_AFTER_MS: u32 = 3_000;
 
 /// The last test. It outlives a change of the design, because its sentences say what to change.
 #[derive(Default, Clone, PartialEq, Store)]
@@ -42,6 +45,11 @@ impl TestState {
 pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
     let task = use_mut_ref(|| None::<AbortOnDrop>);
     let is_testing = use_state_eq(|| false);
+    // The board's own run comes first.
+    use_effect_with((), |()| {
+        let timer = Timeout::new(WARM_UP_AFTER_MS, warm_up);
+        move || drop(timer)
+    });
     let testing = is_testing.setter();
     let start = context.callback(move |context, _| {
         let page = context.read();

@@ -75,8 +75,8 @@ pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let own = context.shown(side);
     let other = context.shown(side.other());
     let page = context.read();
-    let keys = page.run(side).world().dictionary();
+    let focus = page.run(side).focus();
     let line = StatusLine::from_playback(&page.playback, side, &own.symptoms)
         .map(|line| line.beside_other_run(&own.symptoms, &other.symptoms));
-    html! { <div class="side-status">{ line.map(|line| status_line(&line, keys, false)) }</div> }
+    html! { <div class="side-status">{ line.map(|line| status_line(&line, focus, false)) }</div> }
 }

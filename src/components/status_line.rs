@@ -3,7 +3,7 @@
 use super::keyed_text::keyed_text;
 use super::symptom_badge::symptom_badge;
 use gloo::timers::callback::Timeout;
-use partitura_engine::base::Dictionary;
+use partitura_engine::sim::Focus;
 use partitura_format::clock_s;
 use partitura_scene::status_line::StatusLine;
 use yew::prelude::*;
@@ -13,11 +13,11 @@ use yew::prelude::*;
 const DEBOUNCE_MS: u32 = 700;
 
 /// Renders the status line. With `has_time`, it also shows the time of its event, or the latest event beside a symptom.
-pub fn status_line(line: &StatusLine, keys: &Dictionary, has_time: bool) -> Html {
+pub fn status_line(line: &StatusLine, focus: Focus, has_time: bool) -> Html {
     html! {
         <>
             <p class={classes!("caption-text", line.tone.name(), line.text.is_empty().then_some("is-empty"))} data-testid="caption">
-                <i aria-hidden="true"></i><strong class="tabular">{ keyed_text(&line.text, keys) }</strong>
+                <i aria-hidden="true"></i><strong class="tabular">{ keyed_text(&line.text, focus) }</strong>
                 if has_time && let Some(news) = &line.beside { <small class="beside">{ news }</small> }
                 if has_time && let Some(at_us) = line.at_us { <small class="mono">{ clock_s(at_us) }</small> }
                 { for line.badges.iter().map(|badge| symptom_badge(Some(badge))) }

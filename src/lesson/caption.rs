@@ -45,7 +45,7 @@ fn LineAndMetric() -> Html {
         };
         text.clone_from(&line.text);
         let has_time = true;
-        status_line(&line, playback.run().world().dictionary(), has_time)
+        status_line(&line, playback.run().focus(), has_time)
     });
     let metric = use_unless_seeking(playback, || metric(playback));
     // While the run plays, the picture lags behind it, so both are delayed as much. New words in `text` also wait until

@@ -43,8 +43,8 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms, on: &Callback<Ms
         return button("strong play-clip", "play-clip").on(play).text(label.to_owned());
     }
     let has_time = true;
-    let keys = playback.run().world().dictionary();
-    status_line(&StatusLine::for_slide(playback, symptoms), keys, has_time)
+    let focus = playback.run().focus();
+    status_line(&StatusLine::for_slide(playback, symptoms), focus, has_time)
 }
 
 /// Renders the slide's metric. A click switches to the next metric, unless the step has fixed it.

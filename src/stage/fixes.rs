@@ -1,22 +1,22 @@
 //! The table that compares the fixes for the hot key. A worker plays them, so the picture goes on.
 
-use crate::browser::is_narrower;
+use crate::browser::is_phone;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::Icon;
+use crate::components::keyed_text::keyed_text;
 use crate::context::{Pace, RunContext, use_run};
-use crate::worker::{JobWorker, spawn_until_dropped};
+use crate::worker::{self, JobWorker, spawn_until_dropped};
+use futures::future::try_join;
 use partitura_engine::base::Micros;
 use partitura_format::{clock_s, time_exact};
 use partitura_jobs::SentRun;
-use partitura_run::Plan;
 use partitura_run::intent::Intent;
-use partitura_run::stage::{Fix, FixOutcome, FixTable};
+use partitura_run::stage::{Fix, FixOutcome, FixTable, StageTab};
+use partitura_run::symptom::SymptomKind;
+use partitura_run::{Plan, Side};
 use partitura_scene::stage::fixes_as_text;
 use yew::prelude::*;
-
-/// In a narrower window and on a slide, the table covers the picture, so it folds when a row is played.
-const BESIDE_PX: f64 = 760.0;
 
 #[partitura_component::component]
 pub fn FixesTable() -> Html {
@@ -39,7 +39,7 @@ pub fn FixesTable() -> Html {
         }
     });
     let Some((_, at_us)) = before else {
-        return Html::default();
+        return html! { <WarmUp /> };
     };
 
     let row = |outcome: &FixOutcome| {
@@ -47,7 +47,8 @@ pub fn FixesTable() -> Html {
         let (set_played, is_folded) = (played.setter(), is_folded.setter());
         let play = context.callback(move |context, _| {
             set_played.set(Some(fix));
-            is_folded.set(is_narrower(BESIDE_PX) || context.read().layout.is_presenting);
+            // On a phone and on a slide, the table covers the picture.
+            is_folded.set(is_phone() || context.read().layout.is_presenting);
             context.execute(Intent::PlayFix(fix));
         });
         let name = button("link", "")
@@ -103,7 +104,7 @@ pub fn FixesTable() -> Html {
     html! {
         <section class="fixes" aria-label="The fixes compared" data-testid="fixes">
             <header>
-                <h2>{ title }</h2>
+                <h2>{ keyed_text(&title, context.read().playback.run().focus()) }</h2>
                 if *is_folded { { button("quiet", "").folded().on(Callback::from(move |_| unfold.set(false))).text("Show") } }
                 if let Some(text) = text {
                     { button("ghost", "copy-fixes").on(context.callback(move |context, _| context.copy(text.clone()))).text("Copy") }
@@ -115,8 +116,20 @@ pub fn FixesTable() -> Html {
     }
 }
 
+/// Warms a worker up once a partition falls behind, because that is when people compare the fixes.
+#[partitura_component::component]
+fn WarmUp() -> Html {
+    let context = use_run(Pace::Panel);
+    let shown = context.shown(Side::Left);
+    let is_behind = shown.symptoms.iter().any(|one| one.kind == SymptomKind::LagGrows);
+    if is_behind && context.read().playback.stage_tab() == StageTab::Keys {
+        worker::warm_up();
+    }
+    Html::default()
+}
+
 async fn compare(context: &RunContext, plan: &Plan, at_us: Micros) -> Result<FixTable, String> {
-    let file = context.lesson_file().await?;
+    let (file, mut worker) = try_join(context.lesson_file(), JobWorker::start()).await?;
     let run = {
         let page = context.read();
         SentRun::new(
@@ -127,5 +140,5 @@ async fn compare(context: &RunContext, plan: &Plan, at_us: Micros) -> Result<Fix
             &file,
         )
     };
-    JobWorker::start().await?.compare_fixes(run).await
+    worker.compare_fixes(run).await
 }

@@ -18,7 +18,7 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
         Some(intent) => on_intent.reform(move |_: MouseEvent| intent.clone()),
         None => Callback::noop(),
     };
-    let name = keyed_text(label, context.read().playback.run().world().dictionary());
+    let name = keyed_text(label, context.read().playback.run().focus());
     let name = html! { <span class="name" aria-hidden="true">{ name }</span> };
     let (class, inner) = match control.widget.clone() {
         Widget::Button(intent) => {

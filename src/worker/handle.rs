@@ -26,7 +26,7 @@ pub struct JobWorker {
 
 impl JobWorker {
     /// Loads and starts a worker. `Err` holds a message for the user.
-    pub async fn start() -> Result<Self, String> {
+    pub(super) async fn load() -> Result<Self, String> {
         // The page fetches the code, so that the worker starts wherever the page does, including offline and from a
         // local file. All workers share one module, and so all that the browser has optimised in it.
         let (glue, module) = join(

@@ -1,15 +1,17 @@
 //! Sends headless runs to a Web Worker (`src/bin/worker.rs`), so that the page stays responsive.
 //!
-//! Each task starts a worker of its own. So nothing is loaded before the first use, a task never waits for another one,
-//! and a failure does not affect the next task.
+//! Each task starts a worker of its own. So a task never waits for another one, and a failure does not affect the next
+//! task.
 
 mod actor;
 mod handle;
 mod message;
+mod warm_up;
 
 #[cfg(target_arch = "wasm32")]
 pub use actor::register;
 pub use handle::JobWorker;
+pub use warm_up::warm_up;
 
 use crate::browser::file_text;
 use futures::future::{AbortHandle, abortable};

@@ -158,6 +158,16 @@ test("on a phone, the picture has most of the height, and a tap chooses a key", 
   await expectAccessibleEverywhere(page);
 });
 
+test("on a phone, the table of fixes folds when a row is played, so that the picture shows it", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await visit(page, STAGE);
+  await press(page, "suggestion", "more-controls", "compare-fixes");
+  await page.getByRole("button", { name: "4 salts" }).click();
+  await expect(id(page, "fixes").locator("table")).toHaveCount(0);
+  await id(page, "fixes").getByRole("button", { name: "Show" }).click();
+  await expect(id(page, "fixes").getByRole("button", { name: "4 salts" })).toHaveAttribute("aria-pressed", "true");
+});
+
 test("a double tap runs one action, and a fault leads to its tab", async ({ page }) => {
   await page.setViewportSize(DESKTOP);
   await visit(page, `${STAGE};tab=keys`);

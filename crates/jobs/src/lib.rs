@@ -1,7 +1,7 @@
 //! Jobs that run simulations without drawing them. The page sends the jobs to its Web Worker, which has no lesson
 //! files of its own.
 
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::sim::Selection;
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::{Cluster, Report};
@@ -51,6 +51,8 @@ pub enum Job {
     FollowUp(MockSubmission),
     /// Plays each fix for the hot key of a run. The reply is [`JobReply::Fixes`].
     CompareFixes(SentRun),
+    /// Does the same for a calm stage, only so that the browser compiles the engine.
+    WarmUp,
 }
 
 /// The result of a [`Job`].
@@ -146,7 +148,7 @@ impl SentRun {
 
     fn compare_fixes(&self) -> Result<JobReply, String> {
         let (plan, selection, at_us) = self.read()?;
-        let mut run = Run::open(plan)?;
+        let mut run = Run::open_headless(plan)?;
         run.select(&selection);
         run.advance_to(at_us, || true);
         compare_fixes(&mut run).map(JobReply::Fixes)
@@ -214,6 +216,7 @@ impl JobRunner {
             }
             Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
             Job::CompareFixes(run) => run.compare_fixes(),
+            Job::WarmUp => warm_up().map(JobReply::Fixes),
             Job::FindRisks(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
                 // Reuse the examiner of the same design, because it caches the fault-free start of its last seed.
@@ -244,6 +247,13 @@ impl JobRunner {
         }
         Ok(JobReply::Piece { text, progress })
     }
+}
+
+fn warm_up() -> Result<FixTable, String> {
+    let stage = parse_clip(include_str!("../../../scenarios/stage.toml"))?;
+    let mut run = Run::open_headless(Plan::new(Rc::new(stage)))?;
+    run.advance_to(5 * SECOND, || true);
+    compare_fixes(&mut run)
 }
 
 fn read_cluster(text: &[u8]) -> Result<Cluster, String> {
@@ -339,6 +349,11 @@ mod tests {
             assert!(link.plan(link.lesson()).setup() == run.plan().setup(), "{id}");
             assert_eq!(link.selection, *run.selection());
         }
+    }
+
+    #[test]
+    fn the_warm_up_plays_each_fix() {
+        assert_eq!(warm_up().unwrap().outcomes.len(), partitura_run::stage::Fix::ALL.len());
     }
 
     #[test]

@@ -96,6 +96,8 @@ pub struct Run {
     /// The records that the steps of the lesson point at.
     lesson_records: Rc<[RecordName]>,
     projections: Projections,
+    /// Whether nothing draws the run, so that its projections can stay empty.
+    is_headless: bool,
     travel: SeekCache,
     lookahead: lookahead::Lookahead,
 }
@@ -118,8 +120,17 @@ impl Run {
             step: 0,
             selection: Selection::default(),
             projections: Projections::default(),
+            is_headless: false,
             travel: SeekCache::default(),
             lookahead: Default::default(),
+        })
+    }
+
+    /// Starts a run of which only the world is read. It has no [projections](Self::projections), and so plays faster.
+    pub fn open_headless(plan: Plan) -> Result<Self, String> {
+        Ok(Self {
+            is_headless: true,
+            ..Self::open(plan)?
         })
     }
 
@@ -159,6 +170,9 @@ impl Run {
 
     /// Updates the projections with the new events. `yours` says whether the user has caused them.
     fn absorb(&mut self, yours: bool) {
+        if self.is_headless {
+            return;
+        }
         let steps = &self.plan.scenario.steps;
         self.projections
             .absorb(self.world.focus(&self.selection), yours, steps, &self.lesson_records);

@@ -178,6 +178,7 @@ impl Run {
             selection: self.selection.clone(),
             lesson_records: self.lesson_records.clone(),
             projections: state.projections,
+            is_headless: self.is_headless,
             travel: SeekCache::default(),
             lookahead: Default::default(),
         }

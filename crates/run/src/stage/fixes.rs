@@ -7,11 +7,14 @@ use crate::{ActionOrigin, Run};
 use partitura_engine::base::{Limits, Micros, SECOND};
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
+use partitura_engine::trace::Fact;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The trend of a lag is its change in this last part of a fix's time.
 const TREND_US: Micros = 8 * SECOND;
+/// The partitions of a key are those to which it is sent in this last part. By then the producers have the fix.
+const ROUTES_US: Micros = 15 * SECOND;
 /// A lag or a change of up to this many records is chance.
 const NOISE: u64 = 10;
 
@@ -122,16 +125,11 @@ impl Fix {
             run.act_together(&commands, ActionOrigin::Menu, 0).ok()?;
         }
 
-        run.advance_to(end_us - TREND_US, || true);
+        let mut partitions = BTreeSet::new();
+        run.advance_to(end_us - ROUTES_US, || true);
+        play_and_find_partitions(&mut run, end_us - TREND_US, key, &mut partitions);
         let earlier_lag = Metric::UNPROCESSED.read(run.focus(), None, None);
-        run.advance_to(end_us, || true);
-        let subject = run.world().dictionary().find_key(key);
-        let routes = run.projections().traffic.routes.all(run.now());
-        let partitions = BTreeSet::from_iter(
-            routes
-                .filter(|route| route.subject == subject)
-                .map(|route| route.partition),
-        );
+        play_and_find_partitions(&mut run, end_us, key, &mut partitions);
         Some(FixOutcome {
             fix: self,
             lag: Metric::UNPROCESSED.read(run.focus(), None, None),
@@ -140,6 +138,24 @@ impl Fix {
             partitions: partitions.len() as u64,
             at_source: Metric::BACKLOG.read(run.focus(), None, None),
         })
+    }
+}
+
+/// Plays `run` to `end_us`, and adds the partitions of the shown topic that get a record about `key` on the way.
+fn play_and_find_partitions(run: &mut Run, end_us: Micros, key: &str, partitions: &mut BTreeSet<u16>) {
+    let (topic, hot) = (run.focus().topic_id(), run.world().dictionary().find_key(key));
+    let mut has_arrived = false;
+    // The trace forgets old events, so it is read after each slice.
+    while !has_arrived {
+        let seen = run.world().trace().count();
+        has_arrived = run.advance_to(end_us, || false);
+        for event in run.world().trace().since(seen) {
+            if let Fact::RecordSent { partition, subject, .. } = event.fact
+                && (Some(partition.topic), Some(subject)) == (topic, hot)
+            {
+                partitions.insert(partition.index);
+            }
+        }
     }
 }
 

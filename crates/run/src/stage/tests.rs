@@ -343,7 +343,7 @@ fn a_row_of_the_table_plays_to_its_own_figures() {
     stage.play(8);
     stage.playback.execute(Intent::CompareFixes(true));
     let (plan, at_us) = stage.playback.before_fixes().unwrap();
-    let mut run = Run::open(plan).unwrap();
+    let mut run = Run::open_headless(plan).unwrap();
     run.advance_to(at_us, || true);
     let FixTable {
         key,
@@ -368,4 +368,58 @@ fn a_row_of_the_table_plays_to_its_own_figures() {
         stage.frame();
         assert_eq!(stage.metric(Metric::UNPROCESSED, None), outcome.lag, "{outcome:?}");
     }
+}
+
+#[test]
+fn what_waits_at_the_source_is_what_a_lifted_throttle_lets_through() {
+    let mut stage = Stage::open(FREE_MODE);
+    stage.adjust(StageChange::Key(0, KeyChange::Rate(30)));
+    stage.adjust(StageChange::Key(0, KeyChange::Throttle(true)));
+    stage.play(10);
+    stage.adjust(StageChange::Stream(false));
+    let (waiting, sent) = (stage.metric(Metric::BACKLOG, None), stage.metric(Metric::SENT, None));
+    assert!(waiting.abs_diff(200) < 40, "{waiting}");
+
+    stage.adjust(StageChange::Key(0, KeyChange::Throttle(false)));
+    stage.play(2);
+    assert_eq!(stage.metric(Metric::BACKLOG, None), 0);
+    assert_eq!(stage.metric(Metric::SENT, None), sent + waiting);
+}
+
+#[test]
+fn fetched_records_wait_and_are_processed_after_the_log_has_removed_them() {
+    let slow = "partitions=1;consumers=1;rate=200;processing.ms=50;segment.ms=1000;log.initial.task.delay.ms=7000";
+    for removal in [
+        "cleanup.policy=compact;log.cleaner.backoff.ms=7000",
+        "retention.ms=3000;log.retention.check.interval.ms=1000",
+    ] {
+        // The consumer starts late, so that its first fetch gets all records.
+        let link = format!("v1;scenario=empty-cluster;{slow};{removal};start.consumers.ms=4500;@4=rate:1");
+        let (link, problems) = Link::parse(&link);
+        assert_eq!(problems, []);
+        let mut run = Run::open(link.plan(link.lesson())).unwrap();
+        let mut progress_at = |seconds| {
+            run.advance_to(seconds * SECOND, || true);
+            run.focus().progress().remove(0)
+        };
+        let (earlier, later) = (progress_at(15), progress_at(20));
+        assert!(earlier.waiting > 100, "{removal}: {earlier:?}");
+        assert!(
+            (earlier.waiting - later.waiting).abs_diff(100) < 10,
+            "{removal}: {later:?}"
+        );
+        assert!(
+            !later.rates.is_stalled && later.rates.out_per_s > 15.0,
+            "{removal}: {later:?}"
+        );
+    }
+}
+
+#[test]
+fn a_link_opens_with_its_busiest_key_chosen() {
+    let mut stage = Stage::open(FREE_MODE);
+    assert_eq!(stage.playback.stage_key(), 0);
+    stage.adjust(StageChange::Key(2, KeyChange::Rate(30)));
+    stage.play(1);
+    assert_eq!(Stage::open(&stage.link()).playback.stage_key(), 2);
 }
