@@ -26,13 +26,19 @@ pub struct ViewProps {
 /// The open view of one run.
 #[partitura_component::component]
 pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
-    let view = use_run(Pace::Still).read().layout.view;
-    let picture = match view {
+    let view = match use_run(Pace::Still).read().layout.view {
         // *Keys* takes the whole page. A slide shows the flow instead.
-        ViewId::Flow | ViewId::Keys => html! { <flow::FlowView {side} /> },
-        ViewId::Brokers | ViewId::Disks => {
-            html! { <div class="drawing" data-testid={view.name()}><drawing::DrawingView {view} {side} /></div> }
-        }
+        ViewId::Keys => ViewId::Flow,
+        view => view,
+    };
+    let picture = match view {
+        // These share their elements. So a tab of the stage keeps the canvases, and knows its size at once.
+        ViewId::Flow | ViewId::Brokers | ViewId::Disks => html! {
+            <div class="drawing" data-testid={view.name()}>
+                <drawing::DrawingView {view} {side} />
+                if view == ViewId::Flow { <flow::FlowParts {side} /> }
+            </div>
+        },
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },

@@ -33,7 +33,7 @@ pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html 
     let size = use_size(container.clone());
     html! {
         <div class="drawing-area" ref={container} data-picture="">
-            { for size.map(|size| html! { <DrawnPicture key={view.name()} {view} {side} {size} /> }) }
+            { for size.map(|size| html! { <DrawnPicture {view} {side} {size} /> }) }
         </div>
     }
 }

@@ -16,6 +16,7 @@ use partitura_run::Side;
 use partitura_scene::drawing::{Drawing, DrawingRequest};
 use partitura_scene::style::Style;
 use partitura_scene::views::DrawnView;
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -49,8 +50,9 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let front = use_node_ref();
     let size = use_mut_ref(|| props.size);
     let is_printing = use_store_value::<Printing>().0;
-    // The time and the text of the last description for screen readers. A playing run renews it only at intervals.
-    let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
+    // The time and the text of this view's last description for screen readers. A playing run renews it only at
+    // intervals.
+    let described = use_memo(props.view, |_| RefCell::new((f64::NEG_INFINITY, AttrValue::default())));
     let on_choice = use_memo(side, |&side| {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
     });
@@ -110,6 +112,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
                 if is_printing { { svg(&drawing) } }
                 if !props.is_preview {
                     <HitAreas
+                        key={props.view.name()}
                         drawing={drawing.clone()}
                         {is_playing}
                         on_choice={(*on_choice).clone()}

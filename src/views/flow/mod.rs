@@ -4,18 +4,16 @@ mod attempts;
 mod tools;
 
 use super::ViewProps;
-use super::drawing::DrawingView;
 use crate::context::{Pace, use_run};
 use attempts::AttemptList;
 use partitura_engine::setup::Setting;
-use partitura_lesson::ViewId;
 use partitura_scene::real_clients::has_only_real_producers;
 use tools::FlowTools;
 use yew::prelude::*;
 
-/// The view *Flow*: its picture, the attempts of the selected record, and the toolbar.
+/// What the view *Flow* has beside its picture: the attempts of the selected record, and the toolbar.
 #[partitura_component::component]
-pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
+pub fn FlowParts(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
     let focus = page.run(side).focus();
@@ -30,8 +28,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     };
 
     html! {
-        <div class="drawing" data-testid="flow">
-            <DrawingView view={ViewId::Flow} {side} />
+        <>
             if let Some(name) = record {
                 <AttemptList {side} {name} />
             }
@@ -44,6 +41,6 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
                     has_poison={page.run(side).value(Setting::POISON) != "none"}
                 />
             }
-        </div>
+        </>
     }
 }
