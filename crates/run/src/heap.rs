@@ -26,5 +26,5 @@ pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {
 /// their threads share one heap, so the real size cannot be measured.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {
-    (make(), 5_000_000)
+    (make(), 7_500_000)
 }

@@ -39,8 +39,8 @@ pub(super) struct Keyframes {
 impl Keyframes {
     /// The minimum number of events between two keyframes. A browser plays that many in about one frame.
     pub(super) const MIN_SPACING: u64 = 20_000;
-    /// The memory budget of all keyframes on the page. Together with a scout's events, that stays below 64 MB.
-    pub(super) const MAX_BYTES: usize = 40_000_000;
+    /// The memory budget of all keyframes on the page. In a long run, a jump takes a time in inverse proportion to it.
+    pub(super) const MAX_BYTES: usize = 60_000_000;
 
     /// Sets the memory budget, to be spread over the run up to `until_us`. Drops keyframes if they no longer fit.
     pub(super) fn allow(&mut self, max_bytes: usize, until_us: Micros) {

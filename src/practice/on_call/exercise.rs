@@ -4,7 +4,7 @@ use super::chart::lag_chart;
 use super::in_slices;
 use super::inspect::Inspector;
 use super::reveal::Reveal;
-use crate::browser::{bring_into_view, prefers_reduced_motion};
+use crate::browser::{bring_into_view, now_ms, prefers_reduced_motion};
 use crate::components::button::button;
 use crate::context::library::{Loaded, use_loaded};
 use crate::practice::parts::prose;
@@ -49,9 +49,10 @@ pub struct OnCallProps {
 }
 
 async fn play_until_inspection(seed: u32) -> Result<IncidentRun, String> {
+    let began_ms = now_ms();
     let mut run = IncidentRun::new(&Incident::from_seed(seed))?;
-    in_slices(|| {
-        run.play_second();
+    in_slices(began_ms, || {
+        run.play_slice();
         run.is_over()
     })
     .await;

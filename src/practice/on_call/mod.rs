@@ -20,11 +20,10 @@ use partitura_store::FinishedLessons;
 use yew::prelude::*;
 
 /// How long the simulation may keep the page from drawing, in milliseconds.
-const SLICE_MS: f64 = 30.0;
+const SLICE_MS: f64 = 20.0;
 
-/// Calls `step` until it returns true, and lets the page draw in between.
-async fn in_slices(mut step: impl FnMut() -> bool) {
-    let mut began_ms = now_ms();
+/// Calls `step` until it returns true, and lets the page draw in between. The caller has been busy since `began_ms`.
+async fn in_slices(mut began_ms: f64, mut step: impl FnMut() -> bool) {
     while !step() {
         if now_ms() - began_ms > SLICE_MS {
             TimeoutFuture::new(0).await;

@@ -2,7 +2,7 @@
 
 use super::exercise::SharedRun;
 use super::in_slices;
-use crate::browser::is_phone;
+use crate::browser::{is_phone, now_ms};
 use crate::context::library::{Loaded, use_loaded};
 use crate::practice::parts::{picture, prose};
 use partitura_draw::StaticPicture;
@@ -37,15 +37,11 @@ fn picture_size() -> (f64, f64) {
 /// Plays the incident again, as a run that can be drawn, and returns its picture at the moment at which the user has
 /// inspected it. The picture includes the detail that shows the cause.
 async fn draw_incident(seed: u32) -> Result<Option<StaticPicture>, String> {
-    const STEP_US: u64 = 1_000_000;
+    let began_ms = now_ms();
     let incident = Incident::from_seed(seed);
     let mut run = Run::open(incident.script.plan()?)?;
-    // Play one virtual second at a time, so that the page can draw in between. `|| true` sets no other time limit.
-    in_slices(|| {
-        run.advance_to((run.now() + STEP_US).min(Incident::INSPECTION_US), || true);
-        run.now() >= Incident::INSPECTION_US
-    })
-    .await;
+    // `|| false` plays one slice at a time, so that the page can draw in between.
+    in_slices(began_ms, || run.advance_to(Incident::INSPECTION_US, || false)).await;
 
     // A picture is drawn from a playback. This one opens no lesson step, and needs no keyframes to seek in.
     let mut playback = Playback::at(run, None, Some(Incident::INSPECTION_US)).without_scouts();

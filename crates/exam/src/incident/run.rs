@@ -99,6 +99,8 @@ pub struct IncidentRun {
     world: World,
     /// One for each second, from the first.
     pub(super) samples: Vec<Sample>,
+    /// The number of events before the second that is partly played.
+    events_before: Option<u64>,
 }
 
 impl IncidentRun {
@@ -112,6 +114,7 @@ impl IncidentRun {
             fix: None,
             world: World::new(&incident.script.plan()?.scripted()?.setup),
             samples: Vec::new(),
+            events_before: None,
         })
     }
 
@@ -136,11 +139,25 @@ impl IncidentRun {
 
     /// Plays one second, unless the run has come to its stop.
     pub fn play_second(&mut self) {
-        if !self.is_over() {
-            let events_before = self.world.trace().count();
-            self.world.run_until(self.world.now() + SECOND);
+        let seconds = self.samples.len();
+        while !self.is_over() && self.samples.len() == seconds {
+            self.play_slice();
+        }
+    }
+
+    /// Plays a part of a second that is short enough for a frame, unless the run has come to its stop.
+    pub fn play_slice(&mut self) {
+        // The first inputs take milliseconds each, because the browser compiles their code.
+        const INPUTS: u32 = 4;
+        if self.is_over() {
+            return;
+        }
+        let events_before = *self.events_before.get_or_insert(self.world.trace().count());
+        let end_us = (self.samples.len() as u64 + 1) * SECOND;
+        if self.world.run_some(end_us, INPUTS) {
             self.keep_host_slow();
             self.samples.push(self.sample(events_before));
+            self.events_before = None;
         }
     }
 
