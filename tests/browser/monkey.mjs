@@ -3,9 +3,10 @@
 //   node monkey.mjs SEED [ACTIONS]    random actions (default 500), 50 in each session
 //   node monkey.mjs SEED MINUTESm     the same for that long: 30m
 //   node monkey.mjs SEED MINUTESm work   only the session about saved work (monkey-work.mjs)
+//   node monkey.mjs SEED ACTIONS stage   only sessions on the stage
 //   node monkey.mjs SEED steps[:N]    opens every step of every lesson by link (or every Nth), and uses its control
 //
-// A session explores a lesson or the free mode, presents a lesson, takes a mock interview, marks a class, or saves work.
+// A session explores a lesson, the stage or the workbench, presents a lesson, takes a mock interview, marks a class, or saves work.
 // The last four run on the real clock, and press their keys without waiting for the page.
 //
 // After each action it looks for console errors, panics, a blank screen, "null", "undefined" or "NaN" in visible text, and
@@ -20,8 +21,8 @@ import { serve } from "./server.mjs";
 import { switchOn } from "./support.mjs";
 
 const [seedText = "1", amount = "500", only] = process.argv.slice(2);
-if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount) || (only && only !== "work")) {
-  console.log("usage: node monkey.mjs SEED [ACTIONS | MINUTESm | steps[:N]] [work]");
+if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount) || (only && !["work", "stage"].includes(only))) {
+  console.log("usage: node monkey.mjs SEED [ACTIONS | MINUTESm | steps[:N]] [work | stage]");
   process.exit(2);
 }
 const site = await serve();
@@ -445,6 +446,19 @@ async function explore(lesson) {
   await compareLink();
 }
 
+/** Uses the stage, in a window of any size. */
+async function playOnStage() {
+  await start("#v1;scenario=stage;tab=keys", pick(SIZES));
+  await page.getByTestId("tab-keys").waitFor();
+  const useControls = () =>
+    click(":is(.stage-tabs, .stage-controls, .stage-foot, .fixes) :is(button, input)", { along: random() });
+  await act([...ACTIONS, ...times(ACTIONS.length, useControls)], async () => {
+    await draw(page);
+    await check();
+  });
+  await compareLink();
+}
+
 async function present() {
   await start(`#v1;scenario=${pick(lessons)}`, SIZES[0], true);
   await page.keyboard.press("p");
@@ -507,6 +521,7 @@ async function saveWork() {
 
 const exploreAny = () => explore(pick(lessons));
 const ALL_SESSIONS = [
+  playOnStage,
   () => explore("empty-cluster;rate=20"),
   present,
   exploreAny,
@@ -516,7 +531,7 @@ const ALL_SESSIONS = [
   markClass,
   saveWork,
 ];
-const SESSIONS = only ? [saveWork] : ALL_SESSIONS;
+const SESSIONS = only ? [{ work: saveWork, stage: playOnStage }[only]] : ALL_SESSIONS;
 
 page = await open("");
 const lessons = [...new Set(await page.$$eval("[data-lesson]", (links) => links.map((link) => link.dataset.lesson)))];
