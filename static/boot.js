@@ -72,7 +72,7 @@ const partitura = {
   /** The module `FOLDER/NAME.js`. */
   module: (path) => once(`${path}.js`, (href) => import(anew(href))),
   /** The compiled `FOLDER/NAME.wasm`. */
-  compile: (path) => once(path, async (href) => WebAssembly.compile(await (await fetch(href)).arrayBuffer())),
+  compile: (path) => once(path, compile),
   /** Calls a function that the module `FOLDER/NAME.js` exports. */
   call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
   /** For `src/dialogs/import_cluster`, once for each request. */
@@ -152,17 +152,38 @@ async function start() {
       "This browser has no WebAssembly, or it is switched off. Partitura runs Kafka inside the page and cannot do without it.",
     );
   }
-  const [app, wasm] = await arrived([import(address("app-glue")), fetch(address("app-wasm")), loadPanicDialog()]);
-  // The app's own download reports a failure.
-  showProgress(wasm.clone().body.getReader()).catch(() => {});
-  await app.default({ module_or_path: wasm });
-  app.start();
+  const first = document.getElementById("app-wasm").getAttribute("href").split("/").pop();
+  const [app, wasm, split] = await arrived([
+    import(address("app-glue")),
+    fetch(address("app-wasm")),
+    first.endsWith("_first.wasm") && import(locate("split/start.js")),
+    loadPanicDialog(),
+  ]);
+  const instance = app.default({ module_or_path: withProgress(wasm) });
+  if (!split) return instance.then(app.start);
+  const load = () => compile(inSite(`./${first.replace("_first.", "_rest.")}`), withProgress);
+  await split.start(instance, { home, bar, load, run: app.start });
 }
 
 /** The host says only how large the packed file is, so the build writes the size into the bar. */
-async function showProgress(reader) {
-  const bar = document.querySelector("#loading progress");
-  for (let part = await reader.read(); !part.done; part = await reader.read()) bar.value += part.value.length;
+const bar = document.querySelector("#loading progress");
+
+/** Lets the bar follow the download of `response`, and returns that. */
+function withProgress(response) {
+  const follow = async (reader) => {
+    for (let part = await reader.read(); !part.done; part = await reader.read()) bar.value += part.value.length;
+  };
+  // The download itself reports a failure.
+  follow(response.clone().body.getReader()).catch(() => {});
+  return response;
+}
+
+/** Returns the compiled wasm at `href`. A browser keeps the optimised code only of a stream with the right type. */
+async function compile(href, watch = (response) => response) {
+  const response = watch((await arrived([fetch(href, { priority: "low" })]))[0]);
+  const isTyped = response.headers.get("Content-Type") === "application/wasm";
+  const module = isTyped ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
+  return (await arrived([module]))[0];
 }
 
 /** All parts of the app, or an error that blames the way and not the app. */

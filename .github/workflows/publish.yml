@@ -47,7 +47,8 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
-      - run: cargo xtask build
+      - uses: ./.github/actions/languages
+      - run: cargo xtask build --split
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

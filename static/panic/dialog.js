@@ -66,5 +66,7 @@ export function show(message) {
   dialog.showModal();
 }
 
-// A trap without a panic, as when the memory is full.
-addEventListener("error", ({ error }) => error?.name === "RuntimeError" && show(String(error)));
+// A trap without a panic, as when the memory is full. Until the app is complete, `split/start.js` handles traps.
+addEventListener("error", ({ error }) => {
+  if (error?.name === "RuntimeError" && !document.querySelector(".awaits-rest")) show(String(error));
+});

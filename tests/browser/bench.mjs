@@ -3,19 +3,14 @@
 // to judge. The amount of work per frame is tested in `frames.spec.mjs`.
 
 import { existsSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
-import { measureFirstVisit } from "./first-visit.mjs";
 import { measureFrames } from "./frame-cost.mjs";
-import { lastStep, longChallenge, randomJumps } from "./jumps.mjs";
-import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
+import { longChallenge, longRun } from "./jumps.mjs";
+import { flowAtLimits, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed, printMedians } from "./speed.mjs";
-import { measureStage } from "./stage-speed.mjs";
-import { measureIncidents, measureMarking, measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
 
@@ -28,25 +23,6 @@ async function frameTime(page) {
   // gone.
   await page.waitForTimeout(12_500);
   return Number(await page.evaluate(() => document.documentElement.dataset.frameP95));
-}
-
-/** Measures the import of a file with a million rows, and the longest task during the import, in milliseconds. */
-async function importTime(page, file) {
-  await page.getByTestId("keys-own").click();
-  await page.evaluate(() => {
-    globalThis.longest = 0;
-    new PerformanceObserver((list) => {
-      for (const { duration } of list.getEntries()) longest = Math.max(longest, duration);
-    }).observe({ entryTypes: ["longtask"] });
-    const input = document.querySelector("[data-testid=keys-file]");
-    input.addEventListener("change", () => (globalThis.began = performance.now()), { capture: true });
-    new MutationObserver(() => {
-      if (document.querySelector("[data-testid=keys-summary]")) globalThis.took ??= performance.now() - began;
-    }).observe(document.body, { childList: true, subtree: true });
-  });
-  await page.getByTestId("keys-file").setInputFiles(file);
-  await page.getByTestId("keys-summary").waitFor();
-  return page.evaluate(() => [took, longest]);
 }
 
 /** Measures the time from the click on a link to the first readable text on a slow connection, in milliseconds. */
@@ -96,7 +72,6 @@ function tell(what, result, limit) {
 
 const site = await serve();
 const browser = await chromium.launch(launchOptions);
-const folder = await mkdtemp(join(tmpdir(), "partitura-"));
 
 /** Measures several rounds, each on a new page. */
 async function rounds(address, measure) {
@@ -118,29 +93,6 @@ async function measureAll() {
   tell("the same with two runs side by side", told(await rounds(twoRuns, frameTime), 1), "12 ms");
   tell("the same for the flow at its limits", told(await rounds(flowAtLimits, frameTime), 1), "none");
   tell("the same for a map with twelve topics", told(await rounds(twelveTopics, frameTime), 1), "that of the flow");
-  const { times, keyframes } = await randomJumps(browser, site.url);
-  tell("a jump in ten minutes of a million records, p95", `${times.sort((a, b) => a - b)[94].toFixed(0)} ms`, "100 ms");
-  tell("the keyframes of that run", `${keyframes.toFixed(1)} MB`, "64 MB");
-  tell("a jump to the last step of Salting", told([await lastStep(browser, site.url)], 0), "100 ms");
-  const file = join(folder, "million.csv");
-  await writeFile(file, millionRows());
-  const imports = await rounds("#v1;scenario=world-cup;room=keys", (page) => importTime(page, file));
-  tell(
-    "a million rows, read in the page",
-    told(
-      imports.map(([took]) => took),
-      0,
-    ),
-    "2000 ms",
-  );
-  tell(
-    "the longest task meanwhile",
-    told(
-      imports.map(([, longest]) => longest),
-      0,
-    ),
-    "50 ms",
-  );
 }
 
 try {
@@ -148,25 +100,15 @@ try {
   // The other project has the page of the engine's benchmark if `cargo xtask bench` has run in it.
   const engines = [engine, other && join(other, "../target/bench")].filter((folder) => folder && existsSync(folder));
   const million = { what: "a million records through the engine, best of five", units: ["ms"], measure: engineTime };
-  await measureFirstVisit(browser, other);
   await printMedians(browser, engines, million, ROUNDS);
   await measureFrames(browser, other);
   await measureSpeed(browser, site.url, other);
   const earlier = other && (await serve({ root: resolve(other) }));
-  await printMedians(
-    browser,
-    [site, earlier].flatMap((build) => build?.url ?? []),
-    longChallenge,
-    1,
-  );
+  const urls = [site, earlier].flatMap((build) => build?.url ?? []);
+  for (const memory of [longRun, longChallenge]) await printMedians(browser, urls, memory, 1);
   await earlier?.stop();
   await measureAll();
-  await measureStage(browser, site.url);
-  await measureVerdict(browser, site.url);
-  await measureIncidents(browser, site.url);
-  await measureMarking(browser, site.url);
 } finally {
   await browser.close();
   await site.stop();
-  await rm(folder, { recursive: true });
 }

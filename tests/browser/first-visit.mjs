@@ -1,17 +1,9 @@
-// Measures the first visit of a phone to step 2 of "Salting", by the link that Share gives. `bench.mjs` prints the
-// results. It also runs by itself, and beside another build: node first-visit.mjs ../../../earlier/dist
+// Measures the first visit of a phone to step 2 of "Salting", by the link that Share gives. `waits.mjs` prints the results.
 
-import { resolve } from "node:path";
-import { fileURLToPath } from "node:url";
-import { chromium } from "@playwright/test";
-import { launchOptions } from "./chromium.mjs";
-import { dist, serve } from "./server.mjs";
-import { printMedians } from "./speed.mjs";
 import { phone } from "./support.mjs";
 
 const BYTES_A_SECOND = 1_600_000 / 8;
-const NETWORK = { offline: false, latency: 100, downloadThroughput: BYTES_A_SECOND, uploadThroughput: BYTES_A_SECOND };
-const UNITS = ["ms until its text and its picture are there", "ms until it can play", "KB with gzip until then"];
+const NETWORK = { offline: false, latency: 150, downloadThroughput: BYTES_A_SECOND, uploadThroughput: BYTES_A_SECOND };
 
 async function sharedLink(browser, url) {
   const page = await browser.newPage({ serviceWorkers: "block" });
@@ -41,35 +33,18 @@ function watchVisit() {
   ]);
 }
 
-async function visit(browser, link) {
+/** Returns the milliseconds until the step can be read, and until it can play. The processor is `rate` times slower. */
+export async function firstVisit(browser, url, rate) {
+  const link = await sharedLink(browser, url);
   // The offline copy is fetched when the lesson plays already.
   const page = await browser.newPage({ viewport: phone, serviceWorkers: "block" });
   const devtools = await page.context().newCDPSession(page);
-  let bytes = 0;
-  devtools.on("Network.loadingFinished", ({ encodedDataLength }) => (bytes += encodedDataLength));
   await devtools.send("Network.enable");
   await devtools.send("Network.emulateNetworkConditions", NETWORK);
-  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate });
   await page.addInitScript(watchVisit);
   await page.goto(link, { waitUntil: "commit" });
   const times = await page.evaluate(() => visited);
   await page.close();
-  return [...times, bytes / 1000];
-}
-
-/** Prints the medians of the build. A build in the folder `other` is measured in turns with it. */
-export async function measureFirstVisit(browser, other, rounds = 3) {
-  const sites = await Promise.all(
-    [dist, ...(other ? [resolve(other)] : [])].map((root) => serve({ root, gzip: true })),
-  );
-  const links = await Promise.all(sites.map(({ url }) => sharedLink(browser, url)));
-  const what = "a first visit to step 2 of Salting: 1.6 Mbit/s, 100 ms, four times slower";
-  await printMedians(browser, links, { what, units: UNITS, measure: visit }, rounds);
-  await Promise.all(sites.map((site) => site.stop()));
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const browser = await chromium.launch(launchOptions);
-  await measureFirstVisit(browser, process.argv[2], Number(process.argv[3] ?? 3));
-  await browser.close();
+  return times;
 }

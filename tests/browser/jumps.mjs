@@ -1,15 +1,8 @@
-// Measures jumps in time on the built page. `bench.mjs` prints the results. With the folder of another build as its
-// argument, this file measures both builds in turns:
-//
-//   node jumps.mjs ../../../earlier/dist
+// Measures jumps in time on the built page. `waits.mjs` and `bench.mjs` print the results.
 
-import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { chromium } from "@playwright/test";
-import { launchOptions } from "./chromium.mjs";
 import { tenMinutes } from "./scenes.mjs";
-import { serve } from "./server.mjs";
 
 /** Runs in the page. It keeps the wasm's memory, and adds a stopwatch. */
 function prepare() {
@@ -45,13 +38,11 @@ async function scouted(page) {
   });
 }
 
-/** Returns the times of 100 random jumps in ten minutes with a million records, and the memory in MB. */
+/** Returns the median and the 95th percentile of 100 random jumps in ten minutes with a million records. */
 export async function randomJumps(browser, url) {
   const page = await open(browser, `${url}${tenMinutes};at=1.000`);
-  const began = Date.now();
   await scouted(page);
-  const scoutedMs = Date.now() - began;
-  const results = await page.evaluate(async () => {
+  const sorted = await page.evaluate(async () => {
     const [slider, times] = [document.querySelector("[data-testid=scrubber]"), []];
     for (let jump = 0; jump < 100; jump++) {
       const second = (jump * 233 + 101) % 599;
@@ -65,25 +56,24 @@ export async function randomJumps(browser, url) {
       );
       await new Promise((done) => setTimeout(done, 150));
     }
-    return { times, all: megabytes(), keyframes: document.documentElement.dataset.keyframeBytes / 1e6 };
+    return times.sort((a, b) => a - b);
   });
   await page.close();
-  return { ...results, scoutedMs };
+  return [sorted[49], sorted[94]];
 }
 
-/** Returns the time and the memory to play those ten minutes from their start. */
-async function wholeRun(browser, url) {
-  const page = await open(browser, `${url}${tenMinutes};at=598.000`);
-  const results = await page.evaluate(async () => [
-    await timed(
-      () => {},
-      (shown) => shown === "09:58.000",
-    ),
-    megabytes(),
-  ]);
-  await page.close();
-  return results;
-}
+/** The memory of those ten minutes, for `printMedians`. */
+export const longRun = {
+  what: "ten minutes with a million records",
+  units: ["MB of wasm memory", "MB of them in keyframes"],
+  async measure(browser, url) {
+    const page = await open(browser, `${url}${tenMinutes};at=1.000`);
+    await scouted(page);
+    const memory = await page.evaluate(() => [megabytes(), document.documentElement.dataset.keyframeBytes / 1e6]);
+    await page.close();
+    return memory;
+  },
+};
 
 /** The wasm memory after 45 minutes of a challenge, for `printMedians`. A desktop's memory budget is not reached. */
 export const longChallenge = {
@@ -117,23 +107,5 @@ export async function lastStep(browser, url) {
     ),
   );
   await page.close();
-  return time;
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const sites = { now: await serve(), earlier: await serve({ root: resolve(process.argv[2]) }) };
-  const browser = await chromium.launch(launchOptions);
-  for (let round = 0; round < 2; round++) {
-    for (const [name, { url }] of Object.entries(sites)) {
-      const [step, [whole, memory]] = [await lastStep(browser, url), await wholeRun(browser, url)];
-      console.log(
-        `${name}: last step ${step.toFixed(0)} ms; ten minutes from the start ${whole.toFixed(0)} ms, ${memory.toFixed(0)} MB`,
-      );
-    }
-  }
-  const { times, ...results } = await randomJumps(browser, sites.now.url);
-  times.sort((a, b) => a - b);
-  console.log("now: random jumps", { median: times[49], p95: times[94], ...results });
-  await browser.close();
-  for (const site of Object.values(sites)) await site.stop();
+  return [time];
 }

@@ -1,7 +1,7 @@
 // The Keys tab: a single key, the user's own data, and another number of partitions. No data leaves the page.
 
 import { writeFile } from "node:fs/promises";
-import { millionRows } from "./scenes.mjs";
+import { keyRows } from "./scenes.mjs";
 import { expect, expectAccessibleEverywhere, id, open, playUntil, test, visit } from "./support.mjs";
 import { production } from "./tags.mjs";
 
@@ -119,7 +119,7 @@ test("a million rows are read in short turns, without a request to the network",
   await open(page, view);
   await id(page, "keys-own").click();
   const file = info.outputPath("million.csv");
-  const text = millionRows();
+  const text = keyRows(1e6);
   await writeFile(file, text);
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));

@@ -2,7 +2,7 @@
 
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { dist } from "./server.mjs";
+import { dist, isProduction } from "./server.mjs";
 import { expect, expectAccessible, holdWasm, id, open, playUntil, test, unfold } from "./support.mjs";
 import { production } from "./tags.mjs";
 
@@ -11,7 +11,7 @@ const loadError = (page) => page.getByRole("alert").filter({ visible: true });
 
 test("no program has the names of its functions, which would be a large part of the download", production, async () => {
   const programs = (await readdir(dist, { recursive: true })).filter((name) => name.endsWith(".wasm"));
-  expect(programs).toHaveLength(2);
+  expect(programs).toHaveLength(3);
   for (const name of programs) {
     const program = await WebAssembly.compile(await readFile(join(dist, name)));
     // wasm-bindgen names the few that it adds.
@@ -105,7 +105,7 @@ test("the app loads from a subfolder, and its policy allows only its own scripts
   await expect(page).toHaveTitle(/Partitura/);
   await expect(page.locator("body")).toContainText("Partitura");
   expect(asked.filter((url) => !url.startsWith(site.url) && !/^(data|blob):/.test(url))).toEqual([]);
-  expect(asked.filter((url) => url.endsWith(".wasm"))).toHaveLength(1);
+  expect(asked.filter((url) => url.endsWith(".wasm"))).toHaveLength(isProduction ? 2 : 1);
 
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute("content");
   const directives = new Map(policy.split(";").map((text) => text.trim().split(/\s+(.*)/)));

@@ -5,6 +5,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, before, describe, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { Builder, By, Key } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
@@ -50,14 +51,23 @@ function collectErrors() {
   console.error = (...parts) => errors.push(parts.join(" "));
 }
 
+/** While this is set, the connection counts as slow, and the app's second module waits for the promise. */
+let rest;
+
 /** Puts a script in front of the page's own, because WebDriver cannot do that. */
 function addTestScript({ url }, response) {
-  const send = (type, body) => response.writeHead(200, { "Content-Type": `${type}; charset=utf-8` }).end(body);
+  const send = (type, body) =>
+    response.writeHead(200, { "Content-Type": `${type}; charset=utf-8`, "Cache-Control": "no-store" }).end(body);
   if (url === "/test.js") {
     return send(
       "text/javascript",
-      `delete Navigator.prototype.serviceWorker; (${collectErrors})(); (${installClock})(); (${watchCanvases})();`,
+      `delete Navigator.prototype.serviceWorker; (${collectErrors})(); (${installClock})(); (${watchCanvases})();
+      ${rest ? "passTime(10_000);" : ""}`,
     );
+  }
+  if (rest && url.endsWith("_rest.wasm")) {
+    const wasm = readFileSync(join(dist, url.split("/").pop()));
+    return rest.then(() => response.writeHead(200, { "Content-Type": "application/wasm" }).end(wasm));
   }
   if (!url.endsWith("/")) return false;
   const page = readFileSync(join(dist, "index.html"), "utf8");
@@ -160,6 +170,31 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
       await driver.wait(async () => (await textOf("fixes")).includes("Throttle"), timeout);
       await press("close-fixes", "tab-failover", "power-3", "next", "next", "next", "next");
       await playUntil(async () => (await textOf("caption")).includes("leaves the ISR"));
+    });
+
+    test("a slow first visit starts on the first module, and the workbench waits for the rest", {
+      timeout,
+    }, async () => {
+      await driver.executeScript("localStorage.clear()");
+      await driver.get("about:blank");
+      const { promise, resolve: releaseRest } = Promise.withResolvers();
+      rest = promise;
+      await driver.get(`${site.url}#v1;scenario=stage;tab=keys`);
+      await playUntil(() => has("suggestion"));
+      await press("suggestion");
+      await playUntil(async () => (await textOf("caption")).includes("hot key book"));
+      await press("workbench");
+      assert.equal(await has("view-system"), false);
+      rest = undefined;
+      releaseRest();
+      await playUntil(() => has("view-system"));
+      await press("workbench");
+    });
+
+    test("the single file runs a worker from a disk", { timeout }, async () => {
+      await driver.get(`${pathToFileURL(join(dist, "partitura.html"))}#v1;scenario=stage;tab=keys;at=5;fixes=5`);
+      await driver.wait(async () => (await textOf("fixes")).includes("Throttle"), timeout / 2);
+      await driver.get(site.url);
     });
 
     test("the workers judge a design", { timeout }, async () => {

@@ -11,8 +11,8 @@ if (process.env.PARTITURA_BROWSER_SWEEPS === "sample") skipped.push(sweep);
 export default defineConfig({
   testDir: ".",
   testMatch: "*.spec.mjs",
-  // The development build has no articles, no offline copy and no single file.
-  testIgnore: isProduction ? [] : ["articles.spec.mjs", "offline.spec.mjs"],
+  // The development build has no articles, no offline copy, no single file and only one module.
+  testIgnore: isProduction ? [] : ["articles.spec.mjs", "offline.spec.mjs", "split.spec.mjs"],
   grepInvert: skipped.map(({ tag }) => new RegExp(tag)),
   outputDir: "../../target/browser/results",
   reporter: [["list"], ["json", { outputFile: "../../target/browser/report.json" }]],

@@ -14,11 +14,18 @@ export const twoRuns = `${oneRun.replace("rate=10000", "rate=13000")};vs.key=non
 /** A million records in ten minutes. The last action makes the timeline that long. */
 export const tenMinutes = "#v1;scenario=empty-cluster;rate=1667;processing.ms=0;@599.5=rate:0";
 
-/** The text of a file with a million rows and 200 003 different keys. */
-export function millionRows() {
+/** The text of a file with this many rows, and up to 200 003 different keys. */
+export function keyRows(count) {
   let text = "user,weight\n";
-  for (let row = 0; row < 1_000_000; row++) text += `user-${(row * 7919) % 200_003},${(row % 9) + 1}\n`;
+  for (let row = 0; row < count; row++) text += `user-${(row * 7919) % 200_003},${(row % 9) + 1}\n`;
   return text;
+}
+
+/** What `kafka-topics --describe` prints for this many partitions on 30 brokers. */
+export function describedPartitions(length) {
+  const line = (_, n, replicas = [0, 1, 2].map((next) => (n + next) % 30)) =>
+    `\tTopic: topic-${Math.floor(n / 20)}\tPartition: ${n % 20}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${replicas}`;
+  return Array.from({ length }, line).join("\n");
 }
 
 /** The last step of the lesson on salting. */

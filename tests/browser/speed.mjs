@@ -1,4 +1,5 @@
-// Measures how fast the built page seeks and plays, and what it does while it is paused. `bench.mjs` prints the results.
+// Measures how fast the built page seeks and plays, and what it does while it is paused. `bench.mjs` and `waits.mjs` print
+// the results.
 // With the folder of another build as its argument, this file measures both builds in turns:
 //
 //   node speed.mjs ../../../earlier/dist
@@ -8,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { countDrawing } from "./drawing.mjs";
-import { hotKey, lateStep, limits, question } from "./scenes.mjs";
+import { hotKey, limits, question } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { unfold } from "./support.mjs";
 
@@ -47,12 +48,12 @@ function watchSeek() {
   });
 }
 
-/** Measures the way to a late step on a processor that is four times slower, in milliseconds. */
-async function seekTime(browser, url) {
+/** Measures the way to a step on a processor that is four times slower, in milliseconds. */
+export async function seekTime(browser, url, link) {
   const { page, devtools } = await newPage(browser);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await page.addInitScript(watchSeek);
-  await page.goto(url + lateStep);
+  await page.goto(url + link);
   const time = await page.evaluate(() => sought);
   await page.close();
   return [time];
@@ -68,7 +69,7 @@ async function timeAnswer() {
 }
 
 /** Measures the time from the press of an answer to its effect, on a processor that is four times slower. */
-async function answerTime(browser, url) {
+export async function answerTime(browser, url) {
   const { page, devtools } = await newPage(browser);
   await page.goto(url + question);
   await page.locator("#app [data-testid=consumer-3]").waitFor();
@@ -124,23 +125,51 @@ async function pausedDrawing(browser, url) {
   return [Object.values(counts).reduce((sum, count) => sum + count)];
 }
 
-/** Measures the time from a paste of 20,000 partitions on 30 brokers until the report is on the page, in milliseconds. */
-async function pasteTime(browser, url) {
+/** Measures the time from a paste of a cluster until the report is on the page, in milliseconds. */
+export async function pasteTime(browser, url, text) {
   const { page } = await newPage(browser);
   await page.goto(url);
   await page.locator("#loading").waitFor({ state: "detached" });
   await unfold(page);
   await page.getByRole("button", { name: "Import a cluster" }).click();
-  const time = await page.getByLabel("Paste here").evaluate(async (box) => {
-    const line = (_, n, replicas = [0, 1, 2].map((next) => (n + next) % 30)) =>
-      `\tTopic: topic-${Math.floor(n / 20)}\tPartition: ${n % 20}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${replicas}`;
+  const time = await page.getByLabel("Paste here").evaluate(async (box, text) => {
     const clipboardData = new DataTransfer();
-    clipboardData.setData("text", Array.from({ length: 20_000 }, line).join("\n"));
+    clipboardData.setData("text", text);
     const began = performance.now();
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
     while (!document.querySelector(".import-cluster dl")) await new Promise(requestAnimationFrame);
     return performance.now() - began;
+  }, text);
+  await page.close();
+  return [time];
+}
+
+/** Measures the time from the choice of a file of keys until its summary is on the page, in milliseconds. */
+export async function keysTime(browser, url, file) {
+  const { page } = await newPage(browser);
+  await page.goto(`${url}#v1;scenario=world-cup;room=keys`);
+  await page.getByTestId("keys-own").click();
+  await page.getByTestId("keys-file").evaluate((input) => {
+    input.addEventListener("change", () => (globalThis.began = performance.now()), { capture: true });
+    new MutationObserver(() => {
+      if (document.querySelector("[data-testid=keys-summary]")) globalThis.took ??= performance.now() - began;
+    }).observe(document.body, { childList: true, subtree: true });
   });
+  await page.getByTestId("keys-file").setInputFiles(file);
+  await page.getByTestId("keys-summary").waitFor();
+  const time = await page.evaluate(() => took);
+  await page.close();
+  return [time];
+}
+
+/** Measures the time from *Metrics as CSV* until its download begins, in milliseconds. */
+export async function exportTime(browser, url, link) {
+  const { page } = await newPage(browser);
+  await page.goto(`${url}${link};room=log;at=1`);
+  await page.getByTestId("more").click();
+  const began = performance.now();
+  await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name: "CSV" }).click()]);
+  const time = performance.now() - began;
   await page.close();
   return [time];
 }
@@ -152,16 +181,13 @@ const whilePlaying = [
   "frames a second",
 ];
 const MEASURES = [
-  { what: "opening the last step of Salting, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
   { what: "the same, four times slower", units: whilePlaying, measure: (...at) => playTime(...at, hotKey, 4) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
-  { what: "20,000 pasted partitions, until their report is there", units: ["ms"], measure: pasteTime },
-  { what: "an answer, until its action has taken effect, four times slower", units: ["ms"], measure: answerTime },
 ];
 
-const median = (samples) => samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)];
+export const median = (samples) => samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)];
 
 /** Measures one build, or two in turns. `measure` returns a number for each of the units. */
 export async function printMedians(browser, urls, { what, units, measure }, rounds) {

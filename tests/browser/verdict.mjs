@@ -1,59 +1,35 @@
-// Measures how long *Test my design*, an incident and *Mark a class* take, on the wall clock. `bench.mjs` prints the
-// results, and so does this file:
-//
-//   node verdict.mjs [DIST]     DIST is the folder of another build
+// Measures how long *Test my design*, an incident and *Mark a class* take, on the wall clock. `waits.mjs` prints the
+// results.
 
-import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
-import { chromium } from "@playwright/test";
-import { launchOptions } from "./chromium.mjs";
-import { serve } from "./server.mjs";
 
-const COUNTER = "#v1;scenario=ad-clicks;group.id=writers;replication.factor=3;sink.name=billing";
-const DESIGNS = {
-  "a click counter that fails": `${COUNTER};partitions=6;consumers=6`,
-  "one that passes": `${COUNTER};partitions=8;consumers=8;key=none;sink.dedup=on;retry.poison=off`,
-  "an exactly-once count that passes": "#v1;scenario=ad-clicks",
-};
-const COUNT_FILE = new URL("../../crates/judge/tests/designs/ad-clicks/pass-count-exactly-once.toml", import.meta.url);
-
-/** Returns the milliseconds until the first run and until the whole verdict, and the longest pause between frames. */
+/** Returns the milliseconds until the whole verdict, and the longest pause between frames. */
 function timeTest() {
   const verdict = document.querySelector("[data-testid=verdict]");
   const start = performance.now();
-  let [first, last, longest] = [0, start, 0];
+  let [last, longest] = [start, 0];
   document.querySelector("[data-testid=test-design]").click();
   return new Promise((done) => {
     const look = () => {
       const now = performance.now();
       [longest, last] = [Math.max(longest, now - last), now];
-      if (!first && /^Played [1-9]|^Your design/.test(verdict.textContent)) first = now - start;
-      if (verdict.textContent.startsWith("Your design")) done([first, now - start, longest]);
+      if (verdict.textContent.startsWith("Your design")) done([now - start, longest]);
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
   });
 }
 
-/** Each design plays on the page meanwhile, as it does for a visitor. */
-export async function measureVerdict(browser, url, rounds = 3) {
-  for (const [what, link] of Object.entries(DESIGNS)) {
-    const results = [];
-    for (let round = 0; round < rounds; round++) {
-      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      await page.goto(url + link);
-      if (!link.startsWith(COUNTER)) {
-        await page.getByTestId("challenge").waitFor();
-        await page.getByTestId("file").setInputFiles(fileURLToPath(COUNT_FILE));
-      }
-      await page.getByTestId(/^part-writers?$/).waitFor();
-      results.push(await page.evaluate(timeTest));
-      await page.close();
-    }
-    const median = (index) => results.map((one) => one[index]).sort((a, b) => a - b)[Math.floor(rounds / 2)];
-    const [first, whole, pause] = [0, 1, 2].map((index) => median(index).toFixed(0));
-    console.log(`Test my design, ${what}: first run ${first} ms, verdict ${whole} ms, longest frame ${pause} ms`);
-  }
+/** The design plays on the page meanwhile, as it does for a visitor, who has looked at it for a few seconds. */
+export async function designTimes(browser, url, [challenge, file]) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(`${url}#v1;scenario=${challenge}`);
+  await page.getByTestId("challenge").waitFor();
+  await page.getByTestId("file").setInputFiles(file);
+  await page.waitForTimeout(8_000);
+  const times = await page.evaluate(timeTest);
+  await page.close();
+  return times;
 }
 
 /** Opens an incident. Returns the milliseconds until it can be inspected, and the longest pause between frames. */
@@ -69,19 +45,16 @@ async function timeIncident(seed) {
 }
 
 /** Each incident is the first run of its page, so the browser has not optimised the engine yet. */
-export async function measureIncidents(browser, url, count = 10) {
+export async function incidentTimes(browser, url) {
   const results = [];
-  for (let seed = 0; seed < count; seed++) {
+  for (let seed = 0; seed < 5; seed++) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(`${url}#practice`);
     await page.locator(".practice-options").waitFor();
     results.push(await page.evaluate(timeIncident, seed));
     await page.close();
   }
-  const [times, pauses] = [0, 1].map((index) => results.map((one) => Math.round(one[index])).sort((a, b) => a - b));
-  console.log(
-    `An incident: median ${times[count / 2]} ms, slowest ${times.at(-1)} ms, longest frame ${pauses.at(-1)} ms`,
-  );
+  return [0, 1].map((index) => Math.max(...results.map((one) => one[index])));
 }
 
 /** The link of a student. All thirty designs differ: half of them pass, and the others have one or all of four mistakes. */
@@ -105,33 +78,21 @@ function handIn(number) {
   return `#hand-in;;${deflateSync(JSON.stringify({ name: `Student ${number}`, work })).toString("base64url")}`;
 }
 
-export async function measureMarking(browser, url) {
+export const handIns = (count) => Array.from({ length: count }, (_, number) => handIn(number)).join("\n");
+
+export async function markingTimes(browser, url, links) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${url}#class;mark`);
-  const links = Array.from({ length: 30 }, (_, number) => handIn(number)).join("\n");
-  const [rows, first, all, pause] = await page.getByRole("textbox").evaluate(async (field, value) => {
+  const times = await page.getByRole("textbox").evaluate(async (field, value) => {
     const start = performance.now();
-    const when = (selector) => (document.querySelector(selector) ? performance.now() - start : 0);
-    let [rows, first, all, last, longest] = [0, 0, 0, start, 0];
+    let [last, longest] = [start, 0];
     Object.assign(field, { value }).dispatchEvent(new InputEvent("input", { bubbles: true }));
-    while (!all) {
+    do {
       await new Promise(requestAnimationFrame);
       [longest, last] = [Math.max(longest, performance.now() - last), performance.now()];
-      [rows, first, all] = [rows || when(".mark-sheet"), first || when(".is-right"), when(".marking .strong:enabled")];
-    }
-    return [rows, first, all, longest].map(Math.round);
+    } while (!document.querySelector(".marking .strong:enabled"));
+    return [last - start, longest];
   }, links);
-  console.log(
-    `Mark a class of 30: rows ${rows} ms, first verdict ${first} ms, all ${all} ms, longest frame ${pause} ms`,
-  );
   await page.close();
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [site, browser] = [await serve({ root: process.argv[2] }), await chromium.launch(launchOptions)];
-  await measureVerdict(browser, site.url);
-  await measureIncidents(browser, site.url);
-  await measureMarking(browser, site.url);
-  await browser.close();
-  await site.stop();
+  return times;
 }

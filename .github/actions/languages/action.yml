@@ -1,5 +1,5 @@
 name: Install the languages of the tests
-description: Installs Node.js, Java, Python, Go and kcat on Ubuntu. The runner has Chrome and Maven.
+description: Installs Node.js, Java, Python, Go, kcat and micromamba on Ubuntu. The runner has Chrome and Maven.
 runs:
   using: composite
   steps:
@@ -17,5 +17,9 @@ runs:
       with:
         go-version-file: tests/clients/go/go.mod
         cache: false
+    # `cargo xtask` takes Binaryen from conda-forge.
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
     - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends kcat
       shell: bash

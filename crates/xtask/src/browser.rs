@@ -7,7 +7,7 @@ use crate::node::{self, FOLDER};
 use crate::run::{find, read, run, watch};
 use crate::tally::Tally;
 use serde_json::Value;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
@@ -135,6 +135,26 @@ pub(crate) fn run_benches(chromium: &Chromium, engine: &str, other: Option<&str>
             .arg(project.join(engine))
             .args(other.map(|dist| project.join(dist))),
         "The page could not be measured: see the message above.",
+    )
+}
+
+/// Times each feature of the built page and program, and prints one table. `other` is the site of another build.
+pub(crate) fn run_waits(chromium: &Chromium, other: Option<&str>) -> Outcome {
+    node::ensure()?;
+    let mut node = in_node(chromium, &["waits.mjs"]);
+    if let Some(dist) = other {
+        let dist = std::path::absolute(dist).map_err(|e| format!("{dist} has no path: {e}."))?;
+        node.arg("--other").arg(dist);
+    }
+    run(&mut node, "The waits could not be measured: see the message above.")
+}
+
+/// Records which functions of the app in `site` a first visit runs. `folder` has the instrumented app, and gets the profiles.
+pub(crate) fn record_profiles(chromium: &Chromium, site: &Path, folder: &Path) -> Outcome {
+    node::ensure()?;
+    run(
+        in_node(chromium, &["first-steps.mjs"]).args([site, folder]),
+        "The app could not be profiled: see above.",
     )
 }
 

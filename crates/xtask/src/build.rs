@@ -5,7 +5,8 @@ use crate::part::Parts;
 use crate::run::{cargo, run};
 use crate::tally::Tally;
 use crate::trunk::trunk;
-use crate::{Outcome, site};
+use crate::{Outcome, site, tools};
+use std::process::Command;
 
 /// The folder of the production build, which is Trunk's default.
 pub(crate) const PRODUCTION_SITE: &str = "dist";
@@ -32,36 +33,55 @@ impl PageBuild {
 
     /// Makes the build, and checks it if it is the production build. Returns whether there is a site to test.
     pub(crate) fn run_parts(self, parts: &mut Parts) -> bool {
-        let build_with = |arguments: &[&str]| {
-            run(&mut trunk(arguments)?, "There is no site: see above.")?;
-            Ok(Tally::one(true))
-        };
-        if self == Self::Development {
-            return parts.run("development build", || {
-                build_with(&["build", "--dist", DEVELOPMENT_SITE])
-            });
+        match self {
+            Self::Development => parts.run("development build", || {
+                build_with(&mut trunk(&["build", "--dist", DEVELOPMENT_SITE])?)
+            }),
+            Self::Production => build_production(parts, Modules::Two),
         }
-        let built = parts.run("production build", || build_with(&["build", "--release"]));
-        if built {
-            parts.run("hashed names, relative paths, strict policy", || {
-                site::check(PRODUCTION_SITE)
-            });
-        }
-        built
     }
 }
 
+/// The number of wasm modules that the app of a production build has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Modules {
+    One,
+    /// The first has what a first visit runs. Finding that needs Binaryen, Node.js and Chromium.
+    Two,
+}
+
+fn build_with(trunk: &mut Command) -> Outcome<Tally> {
+    run(trunk, "There is no site: see above.")?;
+    Ok(Tally::one(true))
+}
+
+fn build_production(parts: &mut Parts, modules: Modules) -> bool {
+    let built = parts.run("production build", || {
+        let mut trunk = trunk(&["build", "--release"])?;
+        if modules == Modules::Two {
+            trunk.env(site::SPLITTER_VARIABLE, tools::ensure(&tools::WASM_SPLIT)?);
+        }
+        build_with(&mut trunk)
+    });
+    if built {
+        parts.run("hashed names, relative paths, strict policy", || {
+            site::check(PRODUCTION_SITE)
+        });
+    }
+    built
+}
+
 /// Builds the site, and checks it. Returns whether all parts passed.
-pub(crate) fn build() -> Outcome<bool> {
+pub(crate) fn build(modules: Modules) -> bool {
     let mut parts = Parts::default();
-    PageBuild::Production.run_parts(&mut parts);
-    Ok(parts.close())
+    build_production(&mut parts, modules);
+    parts.close()
 }
 
 /// Builds the site, and then installs the `partitura` binary. Only this command enables the feature `compressed-page`,
 /// so Cargo never reuses a build of it from before the site existed.
 pub(crate) fn install(options: &[&str]) -> Outcome<bool> {
-    if !build()? {
+    if !build(Modules::One) {
         return Ok(false);
     }
     let mut install = cargo("install --locked --path crates/cli --profile program".split(' '));

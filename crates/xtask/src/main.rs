@@ -45,7 +45,9 @@ Development tasks. Each one installs the tools it needs.
 
 cargo xtask serve [--port N] [--release] [--open]
                      build the app, serve it, and reload the page on every change; options go to `trunk serve`
-cargo xtask build    the production build in dist/, with the offline copy and the single HTML file; prints its size
+cargo xtask build [--split]
+                     the production build in dist/, with the offline copy and the single HTML file; prints its size.
+                     With --split, a first visit starts on half of the app
 cargo xtask install [OPTION…]
                      build the `partitura` binary with the page embedded; options go to `cargo install`
 cargo xtask release [page | program | checksums]
@@ -68,10 +70,12 @@ cargo xtask test suites [--all] [NAME…]
 cargo xtask test kafka [--record] [--reuse] [LESSON | FILE | LINK]…
                      play scenarios on real Kafka and in the engine, and compare them; --record saves the results for
                      the tests, and --reuse re-evaluates the last real run
-cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps] [work]]
+cargo xtask monkey [SEED [ACTIONS | MINUTESm | steps] [work | stage]]
                      click and type at random on the built page, or open every step of every lesson; `work` only
-                     saves work, and checks that it stays
+                     saves work, and checks that it stays; `stage` only uses the stage
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` compares with another build
+cargo xtask bench waits [DIST]
+                     only the table of how long each feature takes, on the page and in the command line
 cargo xtask bench program [PROGRAM]
                      only the instruction count and CPU time of `partitura`, compared with another binary
 cargo xtask mutants [COUNT [SAMPLE]]
@@ -124,7 +128,8 @@ fn run_task(arguments: &[&str]) -> Outcome<bool> {
             Ok(true)
         }
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
-        ["build"] => build::build(),
+        ["build"] => Ok(build::build(build::Modules::One)),
+        ["build", "--split"] => Ok(build::build(build::Modules::Two)),
         ["install", options @ ..] => build::install(options),
         ["release", arguments @ ..] => release::release(arguments).map(|()| true),
         ["test", arguments @ ..] => test::test(arguments),
@@ -132,6 +137,8 @@ fn run_task(arguments: &[&str]) -> Outcome<bool> {
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", "program"] => bench::program::bench(None).map(|()| true),
         ["bench", "program", other] => bench::program::bench(Some(other.as_ref())).map(|()| true),
+        ["bench", "waits"] => bench::waits(None).map(|()| true),
+        ["bench", "waits", other] => bench::waits(Some(other)).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),
         ["mutants", arguments @ ..] => mutants::mutants(arguments).map(|()| true),
         ["gallery", lessons @ ..] => gallery::gallery(lessons).map(|()| true),

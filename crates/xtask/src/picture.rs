@@ -16,7 +16,7 @@ const DIAGRAMS: [(&str, &str, &str); 5] = [
 /// Draws the diagrams, builds the page, and records the animation from it. Returns `false` if the build fails.
 pub(crate) fn picture() -> Outcome<bool> {
     draw_diagrams()?;
-    let built = build::build()?;
+    let built = build::build(build::Modules::One);
     if built {
         say("Taking the frames in Chromium");
         browser::make_picture(&chromium::ensure()?)?;

@@ -34,7 +34,7 @@ pub(crate) fn release(arguments: &[&str]) -> Outcome {
 
 /// Builds the files that are the same on all platforms.
 fn page() -> Outcome {
-    if !build::build()? {
+    if !build::build(build::Modules::One) {
         return Err("The site failed to build: see above.".into());
     }
     copy("dist/partitura.html", "partitura.html")?;

@@ -15,9 +15,7 @@ const DIST: &str = "target/bench";
 /// Runs all benchmarks, the native ones first. `other` is the `dist/` of another build, whose page is measured
 /// alternately with this one. If that checkout has built its binary, the two binaries are compared, too.
 pub(crate) fn bench(other: Option<&str>) -> Outcome {
-    if let Some(dist) = other.filter(|dist| !Path::new(dist).join("index.html").is_file()) {
-        return Err(format!("{dist} is not a built site: it has no index.html."));
-    }
+    check_site(other)?;
     say("Native benchmarks");
     run(
         &mut cargo(["bench", "--workspace", "--bench", "*"]),
@@ -30,9 +28,25 @@ pub(crate) fn bench(other: Option<&str>) -> Outcome {
         &mut trunk(&["build", "--config", "benches"])?,
         "There is no page of the benchmark: see above.",
     )?;
-    if !build::build()? {
-        return Err("The page is not measured: its production build has a problem, named above.".into());
-    }
+    waits(other)?;
     say("Benchmarks in Chromium (about ten minutes)");
     browser::run_benches(&chromium::ensure()?, DIST, other)
+}
+
+/// Builds the page and the program, and times each of their features. `other` is as for [`bench()`].
+pub(crate) fn waits(other: Option<&str>) -> Outcome {
+    check_site(other)?;
+    program::build()?;
+    if !build::build(build::Modules::Two) {
+        return Err("The page is not measured: its production build has a problem, named above.".into());
+    }
+    say("The wait for each feature (about a quarter of an hour)");
+    browser::run_waits(&chromium::ensure()?, other)
+}
+
+fn check_site(dist: Option<&str>) -> Outcome {
+    match dist.filter(|dist| !Path::new(dist).join("index.html").is_file()) {
+        Some(dist) => Err(format!("{dist} is not a built site: it has no index.html.")),
+        None => Ok(()),
+    }
 }

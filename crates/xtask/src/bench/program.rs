@@ -24,8 +24,7 @@ pub(crate) fn bench(other: Option<&Path>) -> Outcome {
         ));
     }
     say("Benchmarks of the program");
-    let mut build = cargo(["build", "--profile=program", "--package=partitura-cli"]);
-    run(&mut build, "The program cannot be built: see above.")?;
+    build()?;
     let programs: Vec<&Path> = [Path::new(PROGRAM)].into_iter().chain(other).collect();
 
     let runs: [(&str, &[&str]); 2] = [
@@ -53,6 +52,11 @@ pub(crate) fn bench(other: Option<&Path>) -> Outcome {
     }
     print_row("`partitura check` on all lessons", "s of processor time", &best);
     super::memory::bench(&programs)
+}
+
+pub(super) fn build() -> Outcome {
+    let mut build = cargo(["build", "--profile=program", "--package=partitura-cli"]);
+    run(&mut build, "The program cannot be built: see above.")
 }
 
 /// Prints the metric of this commit, and the metric of the other one with the ratio.

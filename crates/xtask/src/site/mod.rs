@@ -8,8 +8,10 @@ mod folder;
 mod policy;
 mod release;
 mod single_file;
+mod split;
 
 pub(crate) use check::check;
+pub(crate) use split::SPLITTER_VARIABLE;
 
 use crate::Outcome;
 use folder::SiteFolder;
@@ -27,7 +29,8 @@ pub(crate) fn finish() -> Outcome {
     let site = SiteFolder::new(staging);
     drop_indents(&site)?;
     policy::allow_inline_styles(&site)?;
-    add_app_size(&site)?;
+    let app = app_name(&site)?;
+    add_app_size(&site, &app)?;
     preload_styles(&site)?;
     // The development server needs none of the remaining steps.
     if development::is_served(&site.text(PAGE)?) {
@@ -42,16 +45,21 @@ pub(crate) fn finish() -> Outcome {
     release::hash_folders(&site)?;
     release::add_list(&site)?;
     articles::write(&site)?;
+    if let Some(splitter) = env::var_os(SPLITTER_VARIABLE) {
+        split::split(&site, &app, &splitter)?;
+    }
     single_file::write(&site)
 }
 
+fn app_name(site: &SiteFolder) -> Outcome<String> {
+    let mut names = site.names()?.into_iter();
+    let app = names.find(|name| name.ends_with(".wasm") && !name.contains('/'));
+    Ok(app.ok_or("The site lacks the app.")?)
+}
+
 /// Sets the `max` of the page's download progress bar to the size of the app's wasm file, in bytes.
-fn add_app_size(site: &SiteFolder) -> Outcome {
-    let app = site
-        .names()?
-        .into_iter()
-        .find(|name| name.ends_with(".wasm") && !name.contains('/'));
-    let bytes = site.bytes(&app.ok_or("The site lacks the app.")?)?.len();
+fn add_app_size(site: &SiteFolder, app: &str) -> Outcome {
+    let bytes = site.bytes(app)?.len();
     site.fill(PAGE, "<progress ", &format!("<progress max=\"{bytes}\" "))
 }
 

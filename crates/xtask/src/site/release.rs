@@ -39,7 +39,7 @@ fn folder_of(name: &str) -> Option<&str> {
 }
 
 /// 16 hexadecimal digits that depend on the names and contents of the files.
-fn hash<'n>(site: &SiteFolder, names: impl IntoIterator<Item = &'n String>) -> Outcome<String> {
+pub(super) fn hash<'n>(site: &SiteFolder, names: impl IntoIterator<Item = &'n String>) -> Outcome<String> {
     let mut hasher = Sha256::new();
     for name in names {
         hasher.update(name);

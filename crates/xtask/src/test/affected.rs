@@ -30,15 +30,18 @@ const READERS_OF_DOCS: [&str; 7] = [
 ];
 
 /// Files whose effect only the production build has: the articles, the offline copy and the single file.
-const OF_PRODUCTION: [&str; 8] = [
+const OF_PRODUCTION: [&str; 11] = [
     "Trunk.toml",
     "crates/xtask/src/site/",
     "src/articles/",
     "static/css/article.css",
     "static/export/",
     "static/service-worker.js",
+    "static/split/",
     "tests/browser/articles.spec.mjs",
+    "tests/browser/first-steps.mjs",
     "tests/browser/offline.spec.mjs",
+    "tests/browser/split.spec.mjs",
 ];
 
 /// Files that only xtask's own tests read.

@@ -39,7 +39,7 @@ pub(crate) fn test(arguments: &[&str]) -> Outcome<bool> {
 
 /// Builds the page, and lets a monkey use it. Its timers are real, so it is no part of `test`.
 pub(crate) fn monkey(arguments: &[&str]) -> Outcome<bool> {
-    let built = build::build()?;
+    let built = build::build(build::Modules::One);
     if built {
         browser::run_monkey(&chromium::ensure()?, arguments)?;
     }

@@ -23,8 +23,8 @@ pub(crate) struct Tool {
     newer_series: Option<&'static str>,
     /// The makers' own builds of this version. Nothing is downloaded directly on a platform without one.
     archives: &'static [ToolArchive<'static>],
-    /// How long the tool takes to compile on two cores, as text for a message.
-    build_time: &'static str,
+    /// How long the tool takes to compile on two cores, as text for a message. `None` if it is no crate.
+    build_time: Option<&'static str>,
     /// The crates in which the tool spends its time. Only these are optimised when the tool is built from source.
     hot_crates: &'static [&'static str],
     /// The Cargo features that the executable needs.
@@ -37,7 +37,7 @@ pub(crate) const TRUNK: Tool = Tool {
     version: "0.21.14", // the latest that conda-forge has ready-made
     newer_series: Some("0.22."),
     archives: archives::TRUNK,
-    build_time: "about three minutes",
+    build_time: Some("about three minutes"),
     hot_crates: &[],
     features: "",
 };
@@ -49,9 +49,21 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     version: "0.2.128",
     newer_series: None,
     archives: archives::WASM_BINDGEN,
-    build_time: "about two minutes",
+    build_time: Some("about two minutes"),
     // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
+    features: "",
+};
+
+/// Binaryen's tool that divides a module.
+pub(crate) const WASM_SPLIT: Tool = Tool {
+    program: "wasm-split",
+    package: "binaryen",
+    version: "121",
+    newer_series: None,
+    archives: &[],
+    build_time: None,
+    hot_crates: &[],
     features: "",
 };
 
@@ -62,7 +74,7 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     version: "0.37.1",
     newer_series: None,
     archives: &[],
-    build_time: "a few minutes",
+    build_time: Some("a few minutes"),
     hot_crates: &[],
     features: "",
 };
@@ -73,7 +85,7 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     version: "27.1.0",
     newer_series: None,
     archives: &[],
-    build_time: "about two minutes",
+    build_time: Some("about two minutes"),
     hot_crates: &[],
     features: "",
 };
@@ -84,7 +96,7 @@ pub(crate) const CARGO_DENY: Tool = Tool {
     version: "0.19.0",
     newer_series: None,
     archives: &[],
-    build_time: "a few minutes",
+    build_time: Some("a few minutes"),
     hot_crates: &[],
     features: "",
 };
@@ -95,7 +107,7 @@ pub(crate) const CARGO_ABOUT: Tool = Tool {
     version: "0.9.3",
     newer_series: None,
     archives: &[],
-    build_time: "a few minutes",
+    build_time: Some("a few minutes"),
     hot_crates: &["spdx"],
     features: "cli",
 };
@@ -126,7 +138,12 @@ pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
             None => println!("{manager} has none, or cannot be reached."),
         }
     }
-    say(&format!("Building {program} {version}, once ({})", tool.build_time));
+    let Some(build_time) = tool.build_time else {
+        return Err(format!(
+            "{program} {version} is missing: put it on the PATH, or install micromamba."
+        ));
+    };
+    say(&format!("Building {program} {version}, once ({build_time})"));
     run(&mut tool.build(), &format!("{program} cannot be built: see above."))?;
     tool.installed()
         .ok_or_else(|| format!("{program} is built, but does not start. Delete {FOLDER}, and try again."))
@@ -152,7 +169,7 @@ impl Tool {
 
     /// Whether `printed`, the output of `--version`, names this tool in a version that works.
     fn is_named_by(&self, printed: &str) -> bool {
-        let mut words = printed.split_whitespace();
+        let mut words = printed.split_whitespace().filter(|word| *word != "version");
         let is_newer = |version: &str| self.newer_series.is_some_and(|series| version.starts_with(series));
         words.next() == Some(self.program)
             && words
@@ -204,7 +221,7 @@ impl Tool {
             downloads.push((name, create));
         }
         // cargo-binstall would download the makers' build again, and ignore its pinned checksum.
-        if self.archive().is_none() && find("cargo-binstall").is_some() {
+        if self.build_time.is_some() && self.archive().is_none() && find("cargo-binstall").is_some() {
             let mut binstall = cargo(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
             binstall.arg(self.root()).arg(format!("{package}@{version}"));
             downloads.push(("cargo-binstall", binstall));
