@@ -19,9 +19,12 @@ async function play({ lessons, turn, frames }) {
     for (let frame = 0; frame < count || globalThis.pendingLessons > 0; frame++) await pass(100);
   };
   const all = (selector) => [...document.querySelectorAll(selector)];
-  const use = async (element, count = 2) => {
-    for (const type of ["pointerenter", "mousemove", "pointerdown", "pointerup", "pointerleave", "mouseleave"])
+  const point = (element) => {
+    for (const type of "pointerenter pointermove mousemove pointerdown pointerup pointerleave mouseleave".split(" "))
       element?.dispatchEvent(new PointerEvent(type, { bubbles: true }));
+  };
+  const use = async (element, count = 2) => {
+    point(element);
     element?.focus();
     element?.click?.();
     if (element) await wait(count);
@@ -41,10 +44,18 @@ async function play({ lessons, turn, frames }) {
       for (const part of all(".drawing-things rect")) await use(part, 0);
       for (const part of all("#app .lesson-body :is(summary, .term), [data-testid=control] button")) await use(part);
       for (const name of ["Escape", "ArrowLeft", "ArrowRight"].slice(0, step === 1 ? 3 : 1)) await key(name);
-      for (const id of ["finish-clip", "next"]) await press(id, 10);
+      const detour = step === 1 ? ["watch-again", "caption-play", "caption-play", "back", "finish-clip", "next"] : [];
+      for (const id of [...detour, "finish-clip", "next"]) await press(id, 10);
     }
   }
   location.hash = "v1;scenario=stage;tab=keys";
+  await wait(10);
+  point(document.querySelector("[data-testid=scrubber]"));
+  // Taps on different buttons at one spot count as a double tap.
+  for (const button of all(".stage-tabs button").toReversed()) {
+    for (const type of ["pointerdown", "click"])
+      button.dispatchEvent(new PointerEvent(type, { bubbles: true, pointerType: "touch", detail: 1 }));
+  }
   for (const name of "123456789") await Promise.all([wait(frames), key(name)]);
   for (const tab of ["keys", "failover", "retries"]) {
     for (const id of [`tab-${tab}`, "more-controls", "start-again", "suggestion"]) await press(id, frames);
@@ -79,6 +90,7 @@ const VISITS = [
   { address: "lessons/salting/#v1;scenario=salting;step=2", viewport: phone, turn: 2, reducedMotion: "reduce" },
   // Only a slow device on the real clock runs out of time within a frame.
   { address: "lessons/salting/#v1;scenario=salting;step=5", viewport: phone, lessons: ["salting"], slowdown: 4 },
+  { address: "#v1;scenario=stage", viewport: phone, lessons: [], frames: 40 },
 ];
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
