@@ -22,7 +22,7 @@ pub(super) struct GroupReader<'w> {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Backlog {
     version: LogVersion,
-    /// The number of the consumer that has a position.
+    /// The number of the consumer that has a position, or that holds removed records.
     pub(super) consumer: Option<u8>,
     pub(super) next: Offset,
     /// The offset from which on records may still be aborted, and so stop waiting.
@@ -159,9 +159,17 @@ impl<'w> GroupReader<'w> {
             .begun(id, position)
             .into_iter()
             .filter(|(_, is_finished)| *is_finished);
+        // The position does not tell what a consumer holds: a reset clears it, and then moves it past the last poll.
+        let holder = if log.may_have_removed(Offset::ZERO) {
+            let is_alive = |number: &u8| self.focus.is_alive(NodeId::Consumer(*number));
+            consumer.or_else(|| self.owner(id).filter(is_alive))
+        } else {
+            None
+        };
+        let only_fetched = holder.map_or(0, |number| self.only_fetched(number, id, log));
         Backlog {
             version,
-            consumer,
+            consumer: if only_fetched > 0 { holder } else { consumer },
             next,
             stable_end,
             end,
@@ -169,11 +177,7 @@ impl<'w> GroupReader<'w> {
             stable,
             unstable: count(stable_end.max(next)..end),
             finished_ahead: finished.map(|(offsets, _)| count(offsets)).sum(),
-            only_fetched: match consumer {
-                // The position does not tell: a reset moves it past the records that the last poll has returned.
-                Some(number) if log.may_have_removed(Offset::ZERO) => self.only_fetched(number, id, log),
-                _ => 0,
-            },
+            only_fetched,
         }
     }
 

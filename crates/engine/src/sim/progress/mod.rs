@@ -151,6 +151,7 @@ impl Focus<'_> {
         let backlog = readable.map(|readable| reader.backlog(id, readable, sampled.map(|sampled| &sampled.backlog)));
         let waiting = backlog.map_or(0, |backlog| backlog.waiting());
         let position = reader.position(id).map(|(_, offset)| offset);
+        let is_read = position.is_some() || backlog.is_some_and(|backlog| backlog.consumer.is_some());
         let uncommitted = readable.map(|readable| (readable.log, reader.resumes_at(id, readable.log)..readable.end));
         let lag_us =
             |(log, offsets): &(&Log, Range<Offset>)| (!offsets.is_empty()).then(|| self.age_of(log, offsets.start));
@@ -178,9 +179,7 @@ impl Focus<'_> {
                 let reached = position.or_else(|| reader.committed(id));
                 reached.is_some_and(|reached| reached < readable.log.start())
             }),
-            rates: sampled.map_or_else(Rates::default, |sampled| {
-                sampled.history.rates(waiting, position.is_some())
-            }),
+            rates: sampled.map_or_else(Rates::default, |sampled| sampled.history.rates(waiting, is_read)),
             drain: DrainTime::Empty,
         };
         // What has piled up before the first consumer came says nothing about it.
