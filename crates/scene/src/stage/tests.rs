@@ -177,7 +177,7 @@ fn the_counters_follow_a_poison_pill() {
 
 #[test]
 fn only_a_record_that_is_lost_looks_lost_also_after_an_earlier_loss() {
-    let mut film = Film::new(stage(StageTab::Failover, ";acks=1"), DESKTOP);
+    let mut film = Film::new(stage(StageTab::Failover, ";acks=1;rate=0"), DESKTOP);
     let mut looks_after = |intents: &[Intent]| {
         for intent in intents {
             film.press(intent.clone());
