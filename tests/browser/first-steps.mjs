@@ -91,6 +91,8 @@ const VISITS = [
   // Only a slow device on the real clock runs out of time within a frame.
   { address: "lessons/salting/#v1;scenario=salting;step=5", viewport: phone, lessons: ["salting"], slowdown: 4 },
   { address: "#v1;scenario=stage", viewport: phone, lessons: [], frames: 40 },
+  // Quick presses bring the stage into other states.
+  { address: "#v1;scenario=stage", viewport: phone, lessons: [], frames: 3 },
 ];
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -47,7 +47,7 @@ async function startEarly(page, address) {
 
 const isFirstLoad = (page) => page.evaluate(() => Boolean(globalThis.isFirstLoad));
 
-// The build's profile has other sizes, and other answers in these themes.
+// The build's profile has other sizes, and other answers in these themes. It plays the stage at this pace, too.
 for (const [viewport, colorScheme, turn] of [
   [{ width: 375, height: 640 }, "light", 1],
   [{ width: 1440, height: 900 }, "dark", 0],
