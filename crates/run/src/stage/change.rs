@@ -94,7 +94,7 @@ partitura_format::table! {
     pub enum RecordKind: &'static str {
         /// It goes to the partition whose replicas the stage shows.
         ToFirstPartition = "your record",
-        /// It goes there, too, just before the leader crashes.
+        /// The record that the leader of the shown partition gets just before it crashes at the worst moment.
         BeforeCrash = "last write",
         /// It is like any other.
         Good = "good",
