@@ -134,6 +134,15 @@ pub fn live() -> Playback {
     live::playback(built_in(stage()), prefers_reduced_motion()).expect("invariant start-page-plays: a test plays it")
 }
 
+/// The run for an address that names none. A [`SitePage`] does not show it, so there it rests at its beginning.
+pub(super) fn run_at_start() -> Playback {
+    if site_page().is_some() {
+        plain(stage()).without_scouts()
+    } else {
+        live()
+    }
+}
+
 /// The playback of a lesson, unchanged. The lesson's file must be loaded.
 fn plain(lesson: Revision) -> Playback {
     let plan = Plan::new(Rc::new(built_in(lesson)));

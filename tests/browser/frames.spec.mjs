@@ -117,6 +117,18 @@ test("a paused page draws nothing in any view of the header, and wakes up to pla
   await expectRest(page);
 });
 
+test("no run plays behind the handbook, the practice or the marking", async ({ page }) => {
+  await page.addInitScript(countDrawing);
+  await visit(page, "./#practice");
+  await expectRest(page);
+  for (const address of ["handbook", "class;mark"]) {
+    await page.goto(`./#${address}`);
+    await test.step(address, () => expectRest(page));
+  }
+  await page.goto("./#");
+  await playUntil(page, (expect) => expect(page.locator("#live")).toHaveAttribute("data-live"));
+});
+
 /** Returns the pixels of both canvases of the picture. */
 const pixels = (page) =>
   page.locator(".drawing-sheet > canvas").evaluateAll((canvases) => canvases.map((canvas) => canvas.toDataURL()));

@@ -33,7 +33,7 @@ impl PageState {
         let preferences: Preferences = store::read();
         let mut page = Self {
             // Without a run from the link, the page gets the run of the start page.
-            playback: opened.playback.unwrap_or_else(address::live),
+            playback: opened.playback.unwrap_or_else(address::run_at_start),
             origin: opened.link_state.origin.clone(),
             layout: PageLayout {
                 is_at_start,
@@ -112,7 +112,7 @@ impl PageState {
 
     /// Closes the run, and shows the start page.
     pub(in crate::context) fn open_start(&mut self) {
-        self.replace(address::live(), None);
+        self.replace(address::run_at_start(), None);
         self.layout.is_at_start = true;
         self.layout.path = None;
         self.layout.site_page = address::site_page();
