@@ -31,6 +31,16 @@ impl ExportFormat {
         }
     }
 
+    /// The number of inputs handled per piece.
+    fn inputs_per_piece(self) -> u32 {
+        match self {
+            // That many never cause more events than the trace keeps.
+            Self::Trace => 100,
+            // Metrics need no events, and each piece that the page must ask for can cost it a frame.
+            Self::Metrics => 2_000,
+        }
+    }
+
     /// The media type of a download.
     #[must_use]
     pub fn media_type(self) -> &'static str {
@@ -57,8 +67,6 @@ pub struct Export {
     line_us: Option<Micros>,
 }
 
-/// The number of inputs handled per piece. That many never cause more events than the trace keeps.
-const INPUTS_PER_PIECE: u32 = 100;
 const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
@@ -101,7 +109,7 @@ impl Export {
         let next_action = self.plan.actions.get(self.done);
         let action = next_action.filter(|action| action.at_us <= line_us);
         let stop_us = action.map_or(line_us, |action| action.at_us);
-        let is_there = self.world.run_some(stop_us, INPUTS_PER_PIECE);
+        let is_there = self.world.run_some(stop_us, self.format.inputs_per_piece());
         if is_there && let Some(action) = action {
             self.world.command(&action.command);
             self.done += 1;
