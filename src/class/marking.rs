@@ -92,9 +92,7 @@ async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
         for (name, text) in texts {
             match text {
                 Ok(text) => marking.add(&name, &text),
-                Err(_) => marking
-                    .problems
-                    .push(format!("{name} cannot be read, or has more than 1 MB.")),
+                Err(why) => marking.problems.push(format!("{name} is not marked: {why}.")),
             }
         }
     });

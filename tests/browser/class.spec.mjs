@@ -97,6 +97,12 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   const copy = await page.locator("pre").textContent();
 
   await visit(page, "./#class;mark");
+  const large = { name: "chat.txt", mimeType: "text/plain", buffer: Buffer.alloc(17 << 20) };
+  await page.getByLabel("Choose files").setInputFiles(large);
+  await expect(page.getByRole("alert")).toHaveText(
+    "chat.txt is not marked: it is larger than 16 MB, which is the limit.",
+  );
+  await page.reload();
   await page.getByLabel("Choose files").setInputFiles(file);
   await expect(id(page, "marks")).toContainText(name);
   await page.getByRole("textbox").fill(copy.slice(0, -20));
