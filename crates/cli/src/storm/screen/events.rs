@@ -51,8 +51,6 @@ pub(in crate::storm) struct EventCounts {
     revoked: BTreeSet<(NodeId, PartitionId)>,
     /// The offset of each partition's last reset. Without a commit, the group never goes back before it.
     pub(in crate::storm) resets: BTreeMap<PartitionId, Offset>,
-    /// The offset after the record of each partition that was processed last.
-    pub(in crate::storm) processed_to: BTreeMap<PartitionId, Offset>,
 }
 
 impl EventCounts {
@@ -93,14 +91,7 @@ impl EventCounts {
     fn count(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
         let node = event.node;
         match event.fact {
-            Fact::RecordProcessed {
-                partition,
-                offset,
-                subject,
-                sequence,
-                ..
-            } => {
-                self.processed_to.insert(partition, offset + 1);
+            Fact::RecordProcessed { subject, sequence, .. } => {
                 self.processed.insert((subject, sequence));
                 self.topics.entry(role).or_default().processed += 1;
             }

@@ -5,7 +5,7 @@ use super::compare::{Comparison, flow_hotspots, number_before};
 use super::events::EventCounts;
 use super::logs::positions;
 use crate::run::summary::Topic;
-use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{AlertMetric, Focus};
@@ -14,6 +14,7 @@ use partitura_run::playback::Playback;
 use partitura_run::symptom::SymptomKind;
 use partitura_scene::shown::ShownRun;
 use partitura_scene::timeline::scene::TimelineScene;
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// The lag of the shown group in one partition.
@@ -151,29 +152,32 @@ impl Comparison {
             committed.is_none() && focus.reads().processed > 0 && focus.own_apps().next().is_none(),
         );
         // A consumer also processes what it has fetched before the log removed it.
-        let mut at_most = waiting + removed_after_fetch(focus, id, log);
-        // After a reset, it first finishes the removed records of its last poll.
-        if let Some(reset) = events.resets.get(&id).filter(|_| log.start() > 0) {
-            let processed_to = events.processed_to.get(&id).copied().unwrap_or(Offset::ZERO);
-            at_most += reset.since(processed_to).offsets();
-        }
+        let removed = removed_after_fetch(focus, id, log);
+        self.cover("lag: removed after the fetch", removed > 0);
+        let waiting = waiting + removed;
         let has_workers = focus.consumer_apps_of(group.name()).any(|(_, app)| app.has_workers());
         Some(Recount {
             committed_lag: end.since(resumes_at).offsets(),
-            waiting: if has_workers { 0..=at_most } else { waiting..=at_most },
+            waiting: if has_workers { 0..=waiting } else { waiting..=waiting },
         })
     }
 }
 
-/// Counts the offsets that a consumer of the shown group has fetched and not processed, and that have no record in `log`.
+/// Counts the records that a consumer of the shown group has fetched and not finished, and that `log` has removed since.
+/// It looks for each record in the log.
 pub(in crate::storm) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
-    let owned = focus
-        .consumers_of(focus.group().name())
-        .flat_map(|(_, consumer)| consumer.owned());
-    let held = owned.filter(|owned| owned.partition == id && log.may_have_removed(owned.processed));
-    held.map(|owned| owned.buffered - log.records_in(owned.processed..owned.processed + owned.buffered, false))
-        .max()
-        .unwrap_or(0)
+    let apps = focus.consumer_apps_of(focus.group().name());
+    let owners = apps.filter(|(number, app)| {
+        focus.is_alive(NodeId::Consumer(*number)) && app.consumer().owned().any(|owned| owned.partition == id)
+    });
+    let held = owners.flat_map(|(_, app)| app.held_batches(id));
+    let offsets = held.flat_map(|(entry, unfinished)| {
+        let offsets = entry.records().map(|(offset, _)| offset);
+        offsets.filter(move |offset| unfinished.contains(offset))
+    });
+    let removed =
+        offsets.filter(|offset| log.may_have_removed(*offset) && log.records_in(*offset..*offset + 1, false) == 0);
+    BTreeSet::from_iter(removed).len() as u64
 }
 
 /// Returns the partition's log, its high watermark, and whether a leader has them. Without a leader, the replicas must

@@ -237,7 +237,7 @@ impl ConsumerApp {
     }
 
     /// Returns the batches of a partition that the process has fetched, each with offsets that it has yet to finish.
-    pub(crate) fn held_batches(&self, partition: PartitionId) -> impl Iterator<Item = (&LogEntry, Range<Offset>)> {
+    pub fn held_batches(&self, partition: PartitionId) -> impl Iterator<Item = (&LogEntry, Range<Offset>)> {
         let polled = self.state.work.iter().chain(self.state.workers.unfinished());
         let polled = polled.filter(move |run| run.partition == partition && run.from < run.to);
         let buffered = self.consumer.slot(partition).into_iter();
