@@ -129,12 +129,13 @@ fn stage() -> Revision {
     Revision::current(STAGE).expect("invariant scenario-is-valid: the stage is built in")
 }
 
-/// The run on the start page.
+/// The run on the start page. Behind a [`SitePage`] it stops after its first seek, which warms the engine up.
 pub fn live() -> Playback {
-    live::playback(built_in(stage()), prefers_reduced_motion()).expect("invariant start-page-plays: a test plays it")
+    let is_still = prefers_reduced_motion() || site_page().is_some();
+    live::playback(built_in(stage()), is_still).expect("invariant start-page-plays: a test plays it")
 }
 
-/// The run for an address that names none. A [`SitePage`] does not show it, so there it rests at its beginning.
+/// The run after a move to an address that names none. A [`SitePage`] does not show it, so there it does not even seek.
 pub(super) fn run_at_start() -> Playback {
     if site_page().is_some() {
         plain(stage()).without_scouts()

@@ -33,7 +33,7 @@ impl PageState {
         let preferences: Preferences = store::read();
         let mut page = Self {
             // Without a run from the link, the page gets the run of the start page.
-            playback: opened.playback.unwrap_or_else(address::run_at_start),
+            playback: opened.playback.unwrap_or_else(address::live),
             origin: opened.link_state.origin.clone(),
             layout: PageLayout {
                 is_at_start,
