@@ -1,7 +1,7 @@
 //! The benchmark as wasm. `cargo xtask bench` opens it in Chromium, and the page shows the result as its title.
 
 #[cfg(target_arch = "wasm32")]
-#[path = "../crates/engine/benches/million/mod.rs"]
+#[path = "../crates/sim/engine/benches/million/mod.rs"]
 mod million;
 
 // For the allocator of the page.

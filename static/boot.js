@@ -119,7 +119,7 @@ function showStep(number) {
   return article.querySelector("[data-open]");
 }
 
-/** Reads an entry of the app's store (`crates/store`). Only the app writes, and it upgrades older entries at its start. */
+/** Reads an entry of the app's store (`crates/app/store`). Only the app writes, and it upgrades older entries at its start. */
 function stored(name) {
   try {
     return JSON.parse(localStorage.getItem(`partitura:${name}`)).data ?? {};

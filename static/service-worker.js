@@ -1,6 +1,6 @@
 // Keeps all files of one release in the browser, and answers from them without waiting for the network (docs/guide/offline.md).
 
-/** The name of the file that lists the others. `crates/xtask/src/site/release.rs` fills it in. */
+/** The name of the file that lists the others. `crates/dev/xtask/src/site/release.rs` fills it in. */
 const RELEASE = "{{release}}";
 const { scope } = registration;
 const PAGE = "index.html";

@@ -44,7 +44,7 @@ jobs:
         uses: actions/cache@v4
         with:
           path: .tools
-          key: tools-${{ runner.os }}-${{ matrix.command }}-${{ hashFiles('crates/xtask/src/tools/mod.rs') }}
+          key: tools-${{ runner.os }}-${{ matrix.command }}-${{ hashFiles('crates/dev/xtask/src/tools/mod.rs') }}
       - uses: ./.github/actions/languages
       - run: cargo xtask ${{ matrix.command }}
 

@@ -1,7 +1,7 @@
 // The whole site as one HTML file. The button calls `pack`. In the file itself, this script unpacks the site.
 //
 // The archive is a line of JSON, `[[name, bytes], …]`, followed by the files, all compressed with zlib.
-// `crates/xtask/src/site/single_file.rs` writes the same for each build.
+// `crates/dev/xtask/src/site/single_file.rs` writes the same for each build.
 
 const PAGE = "index.html";
 const TYPES = { css: "text/css", js: "text/javascript", svg: "image/svg+xml", wasm: "application/wasm" };

@@ -1,4 +1,4 @@
-// A class: its link, a student's work, and the marks. `crates/exam` has the tests of damaged and equal hand-ins.
+// A class: its link, a student's work, and the marks. `crates/learn/exam` has the tests of damaged and equal hand-ins.
 
 import { readFileSync } from "node:fs";
 import { add, connect } from "./board.mjs";

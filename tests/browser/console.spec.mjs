@@ -1,4 +1,4 @@
-// The console on the page. `crates/console/tests/console` compares the output of its tools with that of the real ones.
+// The console on the page. `crates/tools/console/tests/console` compares the output of its tools with that of the real ones.
 
 import { expect, expectAccessibleEverywhere, holdWasm, id, open, playUntil, test, unfold, visit } from "./support.mjs";
 

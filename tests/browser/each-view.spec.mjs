@@ -5,7 +5,7 @@ import { paintedTexts } from "./canvas.mjs";
 import { lessonsWith, viewsOf } from "./lessons.mjs";
 import { expect, expectNothingSticksOut, frames, open, phone, test } from "./support.mjs";
 
-const table = readFileSync(new URL("../../crates/lesson/src/view_id.rs", import.meta.url), "utf8");
+const table = readFileSync(new URL("../../crates/sim/lesson/src/view_id.rs", import.meta.url), "utf8");
 const views = [...table.matchAll(/^ +\w+ = \["([a-z-]+)", "[^"]+"\],$/gm)].map(([, view]) => view);
 const lessons = lessonsWith(/^title = /m).map(([lesson]) => lesson);
 

@@ -1,4 +1,4 @@
-// The handbook in the page. `crates/handbook/tests/handbook.rs` checks each link and each moment.
+// The handbook in the page. `crates/learn/handbook/tests/handbook.rs` checks each link and each moment.
 
 import { expect, expectAccessible, expectAccessibleEverywhere, test, visit } from "./support.mjs";
 

@@ -1,9 +1,9 @@
-// The dialog "Import a cluster". `crates/import/tests` has the tests of what it reads and answers.
+// The dialog "Import a cluster". `crates/tools/import/tests` has the tests of what it reads and answers.
 
 import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessibleEverywhere, id, test, unfold, visit } from "./support.mjs";
 
-const DESCRIBE = readFileSync(new URL("../../crates/import/tests/outputs/broker-down.txt", import.meta.url), "utf8");
+const DESCRIBE = readFileSync(new URL("../../crates/tools/import/tests/outputs/broker-down.txt", import.meta.url), "utf8");
 const COMPOSE = "services:\n  kafka:\n    environment:\n      PASSWORD: not-a-real-password\n";
 
 const dialog = (page) => page.getByRole("dialog", { name: "Import a cluster" });

@@ -1,11 +1,11 @@
-// The engine has the same trace as wasm and natively: `crates/run/tests/links.rs` plays the same links and expects the same
+// The engine has the same trace as wasm and natively: `crates/sim/run/tests/links.rs` plays the same links and expects the same
 // digests.
 
 import { readFileSync } from "node:fs";
 import { expect, open, test } from "./support.mjs";
 import { smoke } from "./tags.mjs";
 
-const links = JSON.parse(readFileSync(new URL("../../crates/run/tests/links.json", import.meta.url), "utf8"));
+const links = JSON.parse(readFileSync(new URL("../../crates/sim/run/tests/links.json", import.meta.url), "utf8"));
 
 for (const { about, link, digest } of links) {
   test(`same digest as natively: ${about}`, link === links.at(-1).link ? smoke : {}, async ({ page }) => {

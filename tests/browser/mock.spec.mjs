@@ -1,4 +1,4 @@
-// The mock interview. `crates/exam` has the tests of what it asks and reports.
+// The mock interview. `crates/learn/exam` has the tests of what it asks and reports.
 
 import { add } from "./board.mjs";
 import { press } from "./handouts.mjs";

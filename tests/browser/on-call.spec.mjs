@@ -1,4 +1,4 @@
-// The on-call exercise. `crates/exam` has the tests of its incidents.
+// The on-call exercise. `crates/learn/exam` has the tests of its incidents.
 
 import { press } from "./handouts.mjs";
 import {

@@ -152,7 +152,7 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
     }
 
     test("a run has the same digest as natively", { timeout }, async () => {
-      const [{ link, digest }] = JSON.parse(inProject("crates/run/tests/links.json"));
+      const [{ link, digest }] = JSON.parse(inProject("crates/sim/run/tests/links.json"));
       await visit(link);
       await press("show-me", "play-clip", "lab");
       await playUntil(async () => (await textOf("digest")) === digest);
@@ -199,7 +199,7 @@ for (const [name, { program, capabilities }] of Object.entries(BROWSERS)) {
 
     test("the workers judge a design", { timeout }, async () => {
       await visit("#v1;scenario=empty-cluster");
-      const design = inProject("crates/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml");
+      const design = inProject("crates/learn/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml");
       await driver.executeScript(chooseFile, await driver.findElement(byId("file")), design);
       await playUntil(() => has("test-design"));
       await press("test-design");

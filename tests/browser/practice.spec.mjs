@@ -1,4 +1,4 @@
-// Interview practice and the cheat sheet. `crates/run/tests/practice.rs` checks the run of every question.
+// Interview practice and the cheat sheet. `crates/sim/run/tests/practice.rs` checks the run of every question.
 
 import { readFileSync } from "node:fs";
 import { saved } from "./handouts.mjs";

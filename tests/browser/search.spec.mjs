@@ -1,4 +1,4 @@
-// The search. `crates/handbook/tests/search.rs` has the tests of what it finds first.
+// The search. `crates/learn/handbook/tests/search.rs` has the tests of what it finds first.
 
 import { expect, expectAccessibleEverywhere, id, phone, test, visit } from "./support.mjs";
 

@@ -1,4 +1,4 @@
-// The dialog "How big a cluster?". Its arithmetic is tested in `crates/sizing`.
+// The dialog "How big a cluster?". Its arithmetic is tested in `crates/tools/sizing`.
 
 import { arrive, expect, expectAccessibleEverywhere, id, open, test } from "./support.mjs";
 

@@ -1,5 +1,5 @@
 // What the browser keeps: samples of earlier releases, a full or blocked storage, and a newer release in another tab.
-// `crates/store` has the tests of merging and of damaged entries.
+// `crates/app/store` has the tests of merging and of damaged entries.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -6,7 +6,7 @@ import { arrive, expect, id, open, test } from "./support.mjs";
 const RUN = `./#v1;scenario=empty-cluster;rate=20;${UNEVEN}`;
 const CUT = `${RUN};at=42;@18=cut:b1:all`;
 
-// The views with tables show a symptom in HTML. `crates/scene/src/symptom_marks` tests all views with all faults.
+// The views with tables show a symptom in HTML. `crates/view/scene/src/symptom_marks` tests all views with all faults.
 test("the headline and a badge say that records wait for a leader that is cut off", async ({ page }) => {
   const sentence = "393 records wait for broker 1";
   await open(page, `${CUT};room=groups`);

@@ -27,7 +27,7 @@ const file = (name, text) => {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 };
-const design = (path) => [path.split("/")[0], join(project, "crates/judge/tests/designs", `${path}.toml`)];
+const design = (path) => [path.split("/")[0], join(project, "crates/learn/judge/tests/designs", `${path}.toml`)];
 
 const DESIGNS = {
   "`comments`, failing": design("comments/fail-1-no-key"),

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 
-/** The driver's output: what the clients have seen. `crates/differential/src/history.rs` documents each field. */
+/** The driver's output: what the clients have seen. `crates/dev/differential/src/history.rs` documents each field. */
 final class History {
     public final String kafkaVersion = AppInfoParser.getVersion();
     public final Queue<Sent> sent = new ConcurrentLinkedQueue<>();

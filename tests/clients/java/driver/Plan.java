@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** The driver's input. `crates/differential/src/plan` writes it, and documents each field. */
+/** The driver's input. `crates/dev/differential/src/plan` writes it, and documents each field. */
 record Plan(long endUs, long sampleIntervalUs, Servers servers, List<Topic> topics, List<Producer> producers,
         List<Group> groups, List<Send> sends, List<TimedAction> actions) {
 
