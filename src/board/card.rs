@@ -9,7 +9,7 @@ use crate::panel::search_settings;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
-use partitura_board::{Board, Choice, Edit, PartId, PartKind};
+use partitura_design_board::{Board, Choice, Edit, PartId, PartKind};
 use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::sim::Selection;
 use partitura_run::Run;

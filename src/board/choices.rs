@@ -4,7 +4,7 @@ use super::apply;
 use crate::components::button::button;
 use crate::components::form::SelectField;
 use crate::context::RunContext;
-use partitura_board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
+use partitura_design_board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
 use partitura_engine::setup::Setting;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

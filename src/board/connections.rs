@@ -4,7 +4,7 @@ use super::{BoardState, apply, change_card};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::context::RunContext;
-use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId, PartKind};
+use partitura_design_board::{Board, ConnectionCandidate, Direction, Edit, PartId, PartKind};
 use yew::prelude::*;
 
 /// Renders the connections of a part: one line for its inputs, and one for its outputs.

@@ -3,7 +3,7 @@
 use super::card::PartCard;
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
-use partitura_board::{ConnectionCandidate, PartId};
+use partitura_design_board::{ConnectionCandidate, PartId};
 use partitura_draw::Rect;
 use yew::prelude::*;
 use yewdux::{Store, use_dispatch, use_store_value};

@@ -11,7 +11,7 @@ pub use marks::{BoardMarks, CardPortal};
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
-use partitura_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
+use partitura_design_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
 use partitura_lesson::ViewId;
 use partitura_run::Run;
 use partitura_run::intent::Intent;

@@ -3,7 +3,7 @@
 use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_board::{Board, Edit, PartKind};
+use partitura_design_board::{Board, Edit, PartKind};
 use partitura_format::counted;
 use partitura_run::intent::{Intent, UndoDirection};
 use yew::prelude::*;

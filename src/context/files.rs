@@ -3,7 +3,7 @@
 use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
 use gloo::file::futures::read_as_bytes;
-use partitura_board::plan_with_design;
+use partitura_design_board::plan_with_design;
 use partitura_format::decode;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, Revision, Scenario, ScenarioError, ScenarioErrors};

@@ -10,12 +10,12 @@ use crate::worker::{self, JobWorker, spawn_until_dropped};
 use futures::future::try_join;
 use partitura_engine::base::Micros;
 use partitura_format::{clock_s, time_exact};
-use partitura_jobs::SentRun;
 use partitura_run::intent::Intent;
 use partitura_run::stage::{Fix, FixOutcome, FixTable, StageTab};
 use partitura_run::symptom::SymptomKind;
 use partitura_run::{Plan, Side};
 use partitura_scene::stage::fixes_as_text;
+use partitura_worker_jobs::SentRun;
 use yew::prelude::*;
 
 #[partitura_component::component]

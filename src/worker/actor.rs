@@ -2,7 +2,7 @@
 
 use super::message;
 use gloo::events::EventListener;
-use partitura_jobs::JobRunner;
+use partitura_worker_jobs::JobRunner;
 use wasm_bindgen::JsCast;
 use web_sys::{DedicatedWorkerGlobalScope, js_sys};
 

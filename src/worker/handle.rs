@@ -6,7 +6,7 @@ use futures::StreamExt;
 use futures::future::join;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::file::{Blob, ObjectUrl};
-use partitura_jobs::{Job, JobReply};
+use partitura_worker_jobs::{Job, JobReply};
 use web_sys::Worker;
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 

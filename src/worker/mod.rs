@@ -18,11 +18,11 @@ use futures::future::{AbortHandle, abortable};
 use handle::{MISSING, STOPPED};
 use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::Report;
-use partitura_jobs::{Job, JobReply, SentDesign, SentRun};
 use partitura_judge::{Objection, TestOutcome, TestRun};
 use partitura_lesson::{Revision, Scenario, Solution};
 use partitura_run::metric_change::MetricChange;
 use partitura_run::stage::FixTable;
+use partitura_worker_jobs::{Job, JobReply, SentDesign, SentRun};
 use yew::platform::spawn_local;
 
 /// Returns how many workers a task with many runs should start: one per core, up to 8. More would only load more

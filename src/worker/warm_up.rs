@@ -2,7 +2,7 @@
 //! after many, which would be most of the time of a first task.
 
 use super::{AbortOnDrop, JobWorker, spawn_until_dropped};
-use partitura_jobs::Job;
+use partitura_worker_jobs::Job;
 use std::cell::RefCell;
 
 enum WarmUp {

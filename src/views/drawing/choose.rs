@@ -5,7 +5,7 @@ use super::state::{PictureChoices, ShownDrawings};
 use crate::board;
 use crate::context::{MenuKind, RunContext};
 use crate::panel::events::show_causes_by_id;
-use partitura_board::PartId;
+use partitura_design_board::PartId;
 use partitura_draw::Rect;
 use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;

@@ -2,7 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
-use partitura_board::plan_with_design;
+use partitura_design_board::plan_with_design;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_format::joined;

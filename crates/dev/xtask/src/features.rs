@@ -42,7 +42,7 @@ fn the_articles_are_written_with_the_crates_of_the_tests() {
     let below_the_app = [
         "-ppartitura-scene",
         "-ppartitura-handbook",
-        "-ppartitura-jobs",
+        "-ppartitura-worker-jobs",
         "--edges=no-dev",
     ];
     assert_is_part_of(&crates(&below_the_app), &crates(&["--package", APP]), "The scene");

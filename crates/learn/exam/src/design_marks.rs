@@ -1,7 +1,7 @@
 //! Grades a design file for a built-in challenge.
 
 use crate::submission::plain;
-use partitura_board::plan_with_design;
+use partitura_design_board::plan_with_design;
 use partitura_engine::setup::Scope;
 use partitura_judge::{Design, Examination, RequirementVerdict};
 use partitura_lesson::Revision;

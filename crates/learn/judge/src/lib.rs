@@ -42,7 +42,7 @@ pub use replay::Replay;
 pub use terms::{given_terms, requirement_terms};
 pub use verdict::{RequirementState, RequirementVerdict, flaw_metric};
 
-use partitura_board::{Board, PartId, PartKind};
+use partitura_design_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::setup::Setup;

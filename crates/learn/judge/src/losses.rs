@@ -6,7 +6,7 @@ use super::delivery_path::{DeliveryPath, has_broken_record, read, the_group, the
 use super::hint::{Cause, Hint};
 use super::playing::RunningTest;
 use super::retry_backoff::retry_waits;
-use partitura_board::{PartId, PartKind};
+use partitura_design_board::{PartId, PartKind};
 use partitura_engine::apps::application::{Emit, FailurePolicy, Restore, StreamOperation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Metric;

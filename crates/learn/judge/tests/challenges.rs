@@ -1,7 +1,7 @@
 //! Each challenge has designs that pass, and for each requirement a plausible one that fails on it. They are in
 //! `designs/`.
 
-use partitura_board::plan_with_design;
+use partitura_design_board::plan_with_design;
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_judge::{Design, Examination, Examiner, HINTS, Hint, RequirementState, RequirementVerdict, TestRun};
 use partitura_lesson::challenge::{CHALLENGES, Challenge};

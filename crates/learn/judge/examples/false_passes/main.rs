@@ -11,7 +11,7 @@
 mod faults;
 mod variants;
 
-use partitura_board::plan_with_design;
+use partitura_design_board::plan_with_design;
 use partitura_engine::base::Random;
 use partitura_judge::{Design, Examination, Examiner, TestRun};
 use partitura_lesson::Scenario;

@@ -47,7 +47,7 @@ use crate::choices::Choices;
 use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use crate::style::Style;
-use partitura_board::PartId;
+use partitura_design_board::PartId;
 use partitura_draw::{ArrowKey, Layer, Rect, Shape, StaticPicture, Tile, ungrouped};
 use partitura_run::Run;
 

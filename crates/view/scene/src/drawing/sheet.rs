@@ -9,7 +9,7 @@ use crate::shown::ShownRun;
 use crate::style::Style;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
-use partitura_board::PartId;
+use partitura_design_board::PartId;
 use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Squares, Tile, Tween, text_at};
 use partitura_engine::base::{KeyId, Micros};

@@ -4,7 +4,7 @@
 mod stage;
 
 use crate::symptom_marks::SymptomMark;
-use partitura_board::Board;
+use partitura_design_board::Board;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};

@@ -5,7 +5,7 @@ use super::card::{Card, Heading};
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
-use partitura_board::{Board, Connection, PartId, PartKind};
+use partitura_design_board::{Board, Connection, PartId, PartKind};
 use partitura_draw::{Ink, Rect, symbols};
 use partitura_engine::base::{GroupIndex, System};
 use partitura_engine::command::Region;

@@ -1,7 +1,7 @@
 //! The parts of a run, and which one feeds which. Each part is there once.
 
 use crate::drawing::Sheet;
-use partitura_board::{Board, PartId};
+use partitura_design_board::{Board, PartId};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;

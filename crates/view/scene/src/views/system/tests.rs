@@ -266,7 +266,7 @@ fn a_store_shows_what_is_counted_twice_in_red() {
 fn parts_that_are_not_connected_wait_at_the_right_and_each_part_has_its_place() {
     let link = "ad-clicks;more.topics=totals;unconnected.parts=stream-step:counter:totals,consumers:writer:billing";
     let playback = open(link, 8_000_000);
-    let board = partitura_board::Board::from_run(playback.run());
+    let board = partitura_design_board::Board::from_run(playback.run());
     for size in SIZES {
         let map = drawing(&playback, ViewId::System, size);
         assert_eq!(map.faults(), [""; 0], "{size:?}");
