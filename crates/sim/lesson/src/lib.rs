@@ -17,6 +17,7 @@ mod draft;
 mod file;
 pub mod former;
 mod glossary;
+pub mod journal;
 mod metric;
 mod moved;
 mod name;

@@ -7,7 +7,7 @@
 //! - A [`playback`] holds one or two runs, plus the speed, lesson step and undo history. It carries out each user
 //!   [`intent`].
 //! - [`why`] finds the causes of an event, and [`export`] writes a run to a file.
-//! - A [`journal`] records the inputs to a run with real clients, and a [`live`] run follows a growing journal.
+//! - A [`live`] run follows the growing [journal](partitura_lesson::journal) of a run with real clients.
 //! - A [`handout`] shares a run with a class of students.
 //!
 //! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.
@@ -28,7 +28,6 @@ pub mod heap;
 pub mod history;
 pub mod holds;
 pub mod intent;
-pub mod journal;
 mod keyframes;
 pub mod landmark;
 pub mod legs;

@@ -3,7 +3,7 @@
 use crate::ServeError;
 use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, SettingError, Setup};
 use partitura_engine::wire::ConfigDefinition;
-use partitura_run::journal::JournalHeader;
+use partitura_lesson::journal::JournalHeader;
 
 macro_rules! shipped {
     ($($name:literal),*) => {

@@ -5,7 +5,7 @@ mod text;
 use crate::end::Failure;
 use crate::input::{parse_scenario, read_text};
 use partitura_engine::setup::Setting;
-use partitura_run::journal::{JournalHeader, Replay};
+use partitura_lesson::journal::{JournalHeader, Replay};
 use partitura_serve::{Certificate, ServeLimits, ServeOptions, ServeVerdict, ServerAddresses, Users, scenario};
 use std::ffi::OsString;
 use std::fs::{File, TryLockError};

@@ -3,9 +3,9 @@
 //! **Invariant:** such a run never passes the horizon, the time up to which all inputs are known, because later inputs
 //! may still be missing.
 
-use crate::journal::{JournalEntry, JournalInput, JournalReader};
 use crate::{Plan, Run};
 use partitura_engine::base::Micros;
+use partitura_lesson::journal::{JournalEntry, JournalInput, JournalReader};
 use std::cell::RefCell;
 use std::rc::Rc;
 

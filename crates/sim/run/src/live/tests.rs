@@ -1,11 +1,11 @@
 use super::*;
 use crate::intent::Intent;
-use crate::journal::JournalHeader;
 use crate::playback::{IntentOutcome, Playback};
 use partitura_engine::base::{BrokerId, SECOND};
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::World;
 use partitura_engine::wire::{ExternalInput, ExternalRequest, SocketId};
+use partitura_lesson::journal::JournalHeader;
 
 const SCENARIO: &str = include_str!("../../../../../scenarios/empty-cluster.toml");
 

@@ -1,6 +1,6 @@
 //! The journal of a server, in a file.
 
-use partitura_run::journal::{JournalEntry, JournalHeader};
+use partitura_lesson::journal::{JournalEntry, JournalHeader};
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 

@@ -27,7 +27,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
 use partitura_engine::wire::{ExternalInput, ExternalOutput, ResponseBody, SocketId};
-use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput, read_action};
+use partitura_lesson::journal::{JournalEntry, JournalHeader, JournalInput, read_action};
 use std::collections::BTreeMap;
 use std::fs::File;
 

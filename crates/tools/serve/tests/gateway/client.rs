@@ -13,7 +13,7 @@ use kafka_protocol::records::{
 };
 use partitura_engine::base::BrokerId;
 use partitura_engine::wire::SocketId;
-use partitura_run::journal::Replay;
+use partitura_lesson::journal::Replay;
 use partitura_serve::{Endpoint, Gateway, Outgoing, ServeLimits, ServeVerdict};
 
 pub(crate) const START_MS: i64 = 1_800_000_000_000;

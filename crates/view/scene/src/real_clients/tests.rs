@@ -12,9 +12,9 @@ use partitura_engine::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use partitura_engine::sim::{Selection, World};
 use partitura_engine::wire::*;
 use partitura_lesson::ViewId;
+use partitura_lesson::journal::{JournalEntry, JournalHeader, JournalInput};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput};
 use partitura_run::live::Feed;
 use partitura_run::playback::Playback;
 

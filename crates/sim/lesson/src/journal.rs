@@ -4,13 +4,13 @@
 //! [`JournalHeader::MAGIC`]. Frames follow, each a length of four bytes (little-endian) and that many bytes of
 //! [postcard](https://postcard.jamesmunns.com): first the header, then the entries.
 
+use crate::Scenario;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{
     ScopedSetting, Setting, apply_all, check_command, check_nodes, parse_action_for, validate,
 };
 use partitura_engine::sim::{Command, World};
 use partitura_engine::wire::ExternalInput;
-use partitura_lesson::Scenario;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
