@@ -1,11 +1,11 @@
 //! The layout state of the page: which view, panels and menu are open. The link, the lesson and several components all
 //! change it.
 
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordLocation;
 use partitura_exam::ClassPage;
 use partitura_handbook::HandbookAddress;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::{PathId, PathPage, PracticeAddress};
 use partitura_run::{RecordName, Side};

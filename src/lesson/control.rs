@@ -4,8 +4,8 @@
 use super::text::prose;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, RunContext, use_run};
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::MAX_KEY_BYTES;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::{Control, ControlKind, ControlValue};
 use partitura_run::intent::{ControlInput, Intent};
 use partitura_run::playback::Playback;

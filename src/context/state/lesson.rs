@@ -3,7 +3,7 @@
 
 use super::PageState;
 use crate::context::{Pane, PanelTab};
-use partitura_keys::KeyEncoding;
+use partitura_engine::base::KeyEncoding;
 use partitura_lesson::ControlKind;
 use partitura_run::Side;
 use partitura_run::guess::GivenAnswer;

@@ -7,7 +7,7 @@ use crate::context::{MenuKind, RunContext};
 use crate::panel::events::show_causes_by_id;
 use partitura_design_board::PartId;
 use partitura_draw::Rect;
-use partitura_keys::KeyEncoding;
+use partitura_engine::base::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::stage::KeyLoad;

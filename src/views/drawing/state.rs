@@ -1,7 +1,7 @@
 //! The state that the drawn views keep between renders.
 
 use crate::context::{Pace, use_run};
-use partitura_keys::KeyEncoding;
+use partitura_engine::base::KeyEncoding;
 use partitura_run::Side;
 use partitura_run::chart::ChartLanes;
 use partitura_scene::choices::Choices;

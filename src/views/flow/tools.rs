@@ -3,9 +3,9 @@
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Selection};
-use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
 use web_sys::HtmlInputElement;

@@ -3,10 +3,11 @@
 use super::feed::{FinishedImport, ImportTask, ImportUpdate, LayoutChoice, RowSource};
 use super::import_check::FirstRecord;
 use crate::components::never_empty;
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::{
-    ClientHash, Guess, Import, InferredPartitioning, KeyEncoding, KeyIndex, KeyPartitions, Keys, Layout, Partitioner,
+    ClientHash, Guess, Import, InferredPartitioning, KeyIndex, KeyPartitions, Keys, Layout, Partitioner,
     PartitionerSource, Refusal, SampleBias, placed,
 };
 use partitura_run::intent::Intent;

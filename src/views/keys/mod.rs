@@ -11,8 +11,8 @@ mod symptom;
 
 use crate::context::{Pace, PageState, RunContext, address, use_run};
 use explorer::Explorer;
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::Setting;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::{STAGE, ViewId};
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run, Side};

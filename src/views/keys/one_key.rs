@@ -4,9 +4,11 @@ use super::explorer::{Explorer, ExplorerMsg};
 use super::own_keys::encoding_names;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, icon_svg};
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_format::{counted, grouped, signed};
-use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
+use partitura_keys::decode_key;
+use partitura_keys::{about_schema_id, schema_id};
 use partitura_scene::views::keys::steps::{self, byte_glyphs, glyphs, word};
 use std::borrow::Cow;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -18,7 +20,7 @@ const SHOWN: usize = 48;
 impl Explorer {
     /// Returns the bytes of the typed key, or why the text is not valid in the chosen encoding.
     pub(super) fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
-        self.encoding.bytes(&self.key)
+        decode_key(self.encoding, &self.key)
     }
 
     /// Renders the left panel of the view, which traces one key to its partition.

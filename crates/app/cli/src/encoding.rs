@@ -1,7 +1,7 @@
 //! `--as`: the encoding of keys on the command line.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use partitura_keys::KeyEncoding;
+use partitura_engine::base::KeyEncoding;
 
 /// Parses the name of an encoding. The help lists all names.
 pub(crate) fn parser() -> impl TypedValueParser<Value = KeyEncoding> {

@@ -13,7 +13,6 @@ mod topics;
 mod values;
 
 pub use compose::server_configs;
-pub use producer::has_producers;
 pub use topics::{side_topic_configs, topic_configs};
 
 use partitura_engine::setup::Setup;
@@ -43,7 +42,7 @@ pub struct DesignFile {
 /// moment of a run.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
     let mut files = vec![topics::script(setup), compose::file(setup), permissions::script(setup)];
-    let written = setup.topic_indexes().filter(|topic| has_producers(setup, *topic));
+    let written = setup.topic_indexes().filter(|topic| setup.has_producers(*topic));
     let of_producers = written.map(|topic| producer::of_topic(setup, topic));
     let of_groups = setup.group_indexes().flat_map(|group| consumer::of_group(setup, group));
     for mut file in of_producers.chain(of_groups).chain(consumer::of_share_groups(setup)) {

@@ -43,19 +43,6 @@ const OF_OTHER_FILES: &[&Setting] = &[
     Setting::SHARE_ACQUIRE_MODE,
 ];
 
-/// Whether `topic` has standalone producers. If a group's application writes to the topic, they count only if they send
-/// records.
-pub fn has_producers(setup: &Setup, topic: TopicIndex) -> bool {
-    let topic_setup = &setup.topics[topic];
-    let mut output_topics = setup.groups.iter().flat_map(|group| group.application.written_topics());
-    let is_silent = SettingValues::of_topic(setup, topic).get(Setting::RATE) == "0"
-        && topic_setup.workload.rate.bursts.is_empty()
-        && topic_setup.workload.listed.is_empty();
-    topic_setup.producers > 0
-        && !topic_setup.is_deleted
-        && !(is_silent && output_topics.any(|name| name == topic_setup.name))
-}
-
 /// Generates the config of the standalone producers of `topic`.
 pub(crate) fn of_topic(setup: &Setup, topic: TopicIndex) -> DesignFile {
     let topic_setup = &setup.topics[topic];

@@ -1,94 +1,40 @@
-//! Encodings for keys that are not text. A key in a file or on a command line becomes the bytes that are hashed.
+//! Decodes keys that are not text. A key in a file or on a command line becomes the bytes that are hashed.
 
 use base64::Engine as _;
 use base64::prelude::{BASE64_STANDARD_NO_PAD, BASE64_URL_SAFE_NO_PAD};
+use partitura_engine::base::KeyEncoding;
 use std::borrow::Cow;
 use uuid::Uuid;
 
-/// The encoding of a key's bytes as text.
+/// Decodes the bytes of a key.
 ///
-/// A partitioner sees only bytes, so the number 42 and the text `42` go to different partitions.
-#[derive(Clone, Copy, Debug, Default, Eq, Hash, PartialEq)]
-pub enum KeyEncoding {
-    /// The text itself, in UTF-8: `StringSerializer`, and `UUIDSerializer`, which writes the UUID as text.
-    #[default]
-    Text,
-    /// Two hexadecimal digits per byte. A prefix `0x`, and spaces or colons between the bytes, are allowed.
-    Hex,
-    /// Base64, in the standard or the URL-safe alphabet, with or without `=` at the end.
-    Base64,
-    /// An integer as 4 big-endian bytes: `IntegerSerializer`.
-    Int,
-    /// An integer as 8 big-endian bytes: `LongSerializer`.
-    Long,
-    /// A UUID as 16 bytes, as most languages other than Java send it.
-    Uuid,
-    /// Text with escapes for bytes that are not text: `\x00\x00\x00\x00\x2acart-1`, also `\0` and `\u0000`.
-    Escaped,
+/// # Errors
+/// Returns a sentence about the invalid text, such as `"x1" is not a whole number`.
+pub fn decode_key(encoding: KeyEncoding, written: &str) -> Result<Cow<'_, [u8]>, String> {
+    let trimmed = written.trim();
+    let bytes = match encoding {
+        KeyEncoding::Text => return Ok(Cow::Borrowed(written.as_bytes())),
+        KeyEncoding::Hex => hex(trimmed),
+        KeyEncoding::Base64 => base64(trimmed),
+        KeyEncoding::Int => trimmed.parse().ok().map(|number: i32| number.to_be_bytes().to_vec()),
+        KeyEncoding::Long => trimmed.parse().ok().map(|number: i64| number.to_be_bytes().to_vec()),
+        KeyEncoding::Uuid => Uuid::try_parse(trimmed).ok().map(|uuid| uuid.as_bytes().to_vec()),
+        KeyEncoding::Escaped => unescape(written),
+    };
+    bytes
+        .map(Cow::Owned)
+        .ok_or_else(|| format!("{written:?} is {}", refusal(encoding)))
 }
 
-impl KeyEncoding {
-    /// All encodings, in the order of the selection list.
-    pub const ALL: [Self; 7] = [
-        Self::Text,
-        Self::Hex,
-        Self::Base64,
-        Self::Int,
-        Self::Long,
-        Self::Uuid,
-        Self::Escaped,
-    ];
-
-    /// The name on the command line and in links.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Text => "text",
-            Self::Hex => "hex",
-            Self::Base64 => "base64",
-            Self::Int => "int",
-            Self::Long => "long",
-            Self::Uuid => "uuid",
-            Self::Escaped => "escaped",
-        }
-    }
-
-    /// Returns the encoding with this name.
-    #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|encoding| encoding.name() == name)
-    }
-
-    /// Decodes the bytes of a key.
-    ///
-    /// # Errors
-    /// Returns a sentence about the invalid text, such as `"x1" is not a whole number`.
-    pub fn bytes(self, written: &str) -> Result<Cow<'_, [u8]>, String> {
-        let trimmed = written.trim();
-        let bytes = match self {
-            Self::Text => return Ok(Cow::Borrowed(written.as_bytes())),
-            Self::Hex => hex(trimmed),
-            Self::Base64 => base64(trimmed),
-            Self::Int => trimmed.parse().ok().map(|number: i32| number.to_be_bytes().to_vec()),
-            Self::Long => trimmed.parse().ok().map(|number: i64| number.to_be_bytes().to_vec()),
-            Self::Uuid => Uuid::try_parse(trimmed).ok().map(|uuid| uuid.as_bytes().to_vec()),
-            Self::Escaped => unescape(written),
-        };
-        bytes
-            .map(Cow::Owned)
-            .ok_or_else(|| format!("{written:?} is {}", self.refusal()))
-    }
-
-    fn refusal(self) -> &'static str {
-        match self {
-            Self::Text => "not text",
-            Self::Hex => "not hexadecimal: write two digits per byte, such as 0000002a",
-            Self::Base64 => "not Base64, such as AAAAKg==",
-            Self::Int => "not a whole number from -2147483648 to 2147483647",
-            Self::Long => "not a whole number from -9223372036854775808 to 9223372036854775807",
-            Self::Uuid => "not a UUID, such as 3f2504e0-4f89-11d3-9a0c-0305e82c3301",
-            Self::Escaped => "not text with escapes such as \\x00 and \\n",
-        }
+fn refusal(encoding: KeyEncoding) -> &'static str {
+    match encoding {
+        KeyEncoding::Text => "not text",
+        KeyEncoding::Hex => "not hexadecimal: write two digits per byte, such as 0000002a",
+        KeyEncoding::Base64 => "not Base64, such as AAAAKg==",
+        KeyEncoding::Int => "not a whole number from -2147483648 to 2147483647",
+        KeyEncoding::Long => "not a whole number from -9223372036854775808 to 9223372036854775807",
+        KeyEncoding::Uuid => "not a UUID, such as 3f2504e0-4f89-11d3-9a0c-0305e82c3301",
+        KeyEncoding::Escaped => "not text with escapes such as \\x00 and \\n",
     }
 }
 
@@ -176,7 +122,7 @@ mod tests {
     use super::*;
 
     fn bytes(encoding: KeyEncoding, text: &str) -> Vec<u8> {
-        encoding.bytes(text).unwrap().into_owned()
+        decode_key(encoding, text).unwrap().into_owned()
     }
 
     #[test]
@@ -215,7 +161,7 @@ mod tests {
             (KeyEncoding::Escaped, "\\x0"),
             (KeyEncoding::Escaped, "\\"),
         ] {
-            let message = encoding.bytes(text).unwrap_err();
+            let message = decode_key(encoding, text).unwrap_err();
             assert!(message.contains(&format!("{text:?}")), "{message}");
         }
     }
@@ -234,13 +180,5 @@ mod tests {
         for key in [&key[..], b"", b"a\\x00", "日\u{85}\n".as_bytes(), b"\xff\xfe"] {
             assert_eq!(bytes(KeyEncoding::Escaped, &escape(key)), key, "{key:?}");
         }
-    }
-
-    #[test]
-    fn each_encoding_is_found_by_its_name() {
-        for encoding in KeyEncoding::ALL {
-            assert_eq!(KeyEncoding::named(encoding.name()), Some(encoding));
-        }
-        assert_eq!(KeyEncoding::named("avro"), None);
     }
 }

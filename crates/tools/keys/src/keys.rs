@@ -1,6 +1,7 @@
 //! Distinct keys with their weights, in the order of their first rows.
 
-use crate::key_encoding::{KeyEncoding, escape};
+use crate::key_encoding::escape;
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::client::producer::key_hash::{ClientHash, KeyHash};
 use std::borrow::Cow;

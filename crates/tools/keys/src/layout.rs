@@ -1,7 +1,7 @@
 //! The layout of a file of keys. The user can change every part of it in the picker.
 
-use crate::key_encoding::KeyEncoding;
 use crate::pattern::Pattern;
+use partitura_engine::base::KeyEncoding;
 
 /// The column separators that are detected.
 pub const SEPARATORS: [u8; 4] = *b",;\t|";

@@ -43,7 +43,7 @@ pub use import::{
     BadKind, BadRow, BadRows, Import, Importer, MAX_ARENA_BYTES, MAX_DISTINCT_KEYS, MAX_ROW_BYTES, MAX_SHOWN, Progress,
     SampleRecord, SourceLine, TimeSpan,
 };
-pub use key_encoding::KeyEncoding;
+pub use key_encoding::decode_key;
 pub use key_partitions::{KeyPartitions, MAX_PARTITIONS};
 pub use keys::{KeyIndex, Keys, ONE, Tally, Weight, decimal};
 pub use layout::{ALL_TOPICS, DecimalMark, Dialect, Field, Format, KeyForm, Layout, SEPARATORS};

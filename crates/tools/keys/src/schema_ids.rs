@@ -1,9 +1,9 @@
 //! The schemas with which the keys of a file were written.
 
 use crate::distinct::distinct;
-use crate::key_encoding::KeyEncoding;
 use crate::keys::Keys;
 use crate::schema_id::schema_id;
+use partitura_engine::base::KeyEncoding;
 
 /// The number of keys to check.
 const LOOKED_AT: usize = 1000;

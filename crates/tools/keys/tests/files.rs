@@ -1,8 +1,9 @@
 //! Imports output files of many tools and compares the results with `answers.json`, both in `tests/files/`.
 
+use partitura_engine::base::KeyEncoding;
 use partitura_keys::{
-    ClientHash, Guess, Import, Importer, InferredPartitioning, KeyEncoding, LayoutSource, ONE, Refusal, Weight, check,
-    detect, placed,
+    ClientHash, Guess, Import, Importer, InferredPartitioning, LayoutSource, ONE, Refusal, Weight, check, detect,
+    placed,
 };
 use serde_json::Value;
 use std::path::PathBuf;

@@ -1,8 +1,9 @@
 //! Properties of an import that must hold for any bytes, in any layout, in chunks of any size.
 
+use partitura_engine::base::KeyEncoding;
 use partitura_keys::{
-    BadKind, DecimalMark, Dialect, Field, Format, Import, Importer, KeyEncoding, KeyForm, Layout, MAX_ROW_BYTES,
-    Pattern, SEPARATORS, SaltWhich, detect, moved, salted, shares, workload,
+    BadKind, DecimalMark, Dialect, Field, Format, Import, Importer, KeyForm, Layout, MAX_ROW_BYTES, Pattern,
+    SEPARATORS, SaltWhich, detect, moved, salted, shares, workload,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;

@@ -5,7 +5,9 @@ mod by_java;
 
 use crate::encoding;
 use crate::end::Failure;
-use partitura_keys::{KeyEncoding, schema_id};
+use partitura_engine::base::KeyEncoding;
+use partitura_keys::decode_key;
+use partitura_keys::schema_id;
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufWriter, Read as _, Write};
 
@@ -49,7 +51,7 @@ struct Key<'a> {
 
 impl<'a> Key<'a> {
     fn of(written: &'a str, encoding: KeyEncoding) -> Result<Self, String> {
-        let bytes = encoding.bytes(written)?;
+        let bytes = decode_key(encoding, written)?;
         Ok(Self {
             written,
             encoding,

@@ -1,9 +1,10 @@
 //! Determines the layout of a key file from the command-line arguments, and detects the rest from the start of the
 //! file.
 
+use partitura_engine::base::KeyEncoding;
 use partitura_keys::{
-    DecimalMark, Field, Format, Guess, KeyEncoding, Layout, LayoutSource, Pattern, detect, detect_as,
-    detect_with_header, detect_written,
+    DecimalMark, Field, Format, Guess, Layout, LayoutSource, Pattern, detect, detect_as, detect_with_header,
+    detect_written,
 };
 
 /// The arguments that describe the file.

@@ -6,7 +6,6 @@ use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::setup::{Setting, Setup};
-use partitura_export::has_producers;
 use partitura_run::trial::PlacedTopic;
 use tiny_sort::stable::sort_by_key;
 
@@ -147,7 +146,7 @@ fn topics(design: &Setup) -> Vec<Topic> {
 
 fn producers(design: &Setup) -> Vec<Client> {
     let mut producers: Vec<Client> = Vec::new();
-    for topic in design.topic_indexes().filter(|topic| has_producers(design, *topic)) {
+    for topic in design.topic_indexes().filter(|topic| design.has_producers(*topic)) {
         let settings = Settings::changed(design, topic.0, OF_PRODUCERS);
         if producers.iter().all(|known| known.settings != settings) {
             let label = match producers.len() {

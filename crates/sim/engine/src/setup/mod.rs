@@ -197,6 +197,19 @@ impl Setup {
         self.topics.iter().position(|topic| topic.name == name).map(TopicIndex)
     }
 
+    /// Whether `topic` has standalone producers. If a group's application writes to the topic, they count only if they
+    /// send records.
+    pub fn has_producers(&self, topic: TopicIndex) -> bool {
+        let topic_setup = &self.topics[topic];
+        let mut output_topics = self.groups.iter().flat_map(|group| group.application.written_topics());
+        let is_silent = Setting::RATE.read_of(Some(topic.0), self) == "0"
+            && topic_setup.workload.rate.bursts.is_empty()
+            && topic_setup.workload.listed.is_empty();
+        topic_setup.producers > 0
+            && !topic_setup.is_deleted
+            && !(is_silent && output_topics.any(|name| name == topic_setup.name))
+    }
+
     /// The indexes of all topics.
     pub fn topic_indexes(&self) -> impl DoubleEndedIterator<Item = TopicIndex> + Clone + use<> {
         (0..self.topics.len()).map(TopicIndex)

@@ -1,6 +1,8 @@
 //! The bytes that serialisers make of a key, and their partition.
 
-use partitura_keys::{ClientHash, KeyEncoding};
+use partitura_engine::base::KeyEncoding;
+use partitura_keys::ClientHash;
+use partitura_keys::decode_key;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -56,7 +58,7 @@ fn serialised_keys_land_where_java_puts_them() {
             tally.case(
                 &format!("{id} as {}", encoding.name()),
                 &Ok(bytes),
-                &encoding.bytes(key),
+                &decode_key(encoding, key),
             );
         }
     }

@@ -3,8 +3,8 @@
 use super::Origin;
 use crate::RecordName;
 use crate::stage::StageLink;
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::Micros;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;

@@ -25,10 +25,10 @@ pub use write::action as write_action;
 
 use crate::stage::StageLink;
 use crate::{Action, Plan, RecordName};
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::practice::PathId;
 use partitura_lesson::{Revision, Scenario, ViewId};
 use std::rc::Rc;

@@ -5,12 +5,12 @@
 
 use super::{Problem, Refusal, has_empty_keys, refuse_keys};
 use crate::import::Import;
-use crate::key_encoding::KeyEncoding;
 use crate::keys::Keys;
 use crate::layout::{Format, Layout};
 use crate::pattern::find;
 use crate::placed::PlacedBy;
 use crate::schema_id::schema_id;
+use partitura_engine::base::KeyEncoding;
 
 /// The sizes of an int, a long and a UUID.
 const FIXED_SIZES: [usize; 3] = [4, 8, 16];

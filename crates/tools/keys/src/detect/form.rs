@@ -4,10 +4,11 @@ use super::Ambiguity;
 use super::column::Column;
 use crate::distinct::distinct;
 use crate::import::key_of;
-use crate::key_encoding::KeyEncoding;
+use crate::key_encoding::decode_key;
 use crate::layout::{Format, KeyForm, Layout};
 use crate::placed::is_placed;
 use crate::schema_id::schema_id;
+use partitura_engine::base::KeyEncoding;
 use std::borrow::Cow;
 
 /// The texts that tools write for a record without a key.
@@ -81,7 +82,7 @@ impl<'a> KeySample<'a> {
     /// Returns whether some client puts the keys into the partitions of the file, if the keys are written in this form.
     fn is_placed(&self, form: &KeyForm) -> bool {
         let bytes = self.keys(form).map(|(text, partition)| {
-            let bytes = form.encoding.bytes(&text).ok()?.into_owned();
+            let bytes = decode_key(form.encoding, &text).ok()?.into_owned();
             Some((bytes, partition?))
         });
         let Some(bytes) = bytes.collect::<Option<Vec<_>>>() else {
@@ -157,7 +158,7 @@ impl<'a> KeySample<'a> {
 
     /// Returns whether the file shows that a text is a key, although it could stand for a missing one.
     fn is_key(&self, text: &'a str, layout: &Layout) -> bool {
-        if layout.key_form.encoding.bytes(text).is_err() {
+        if decode_key(layout.key_form.encoding, text).is_err() {
             return false;
         }
 
@@ -194,7 +195,7 @@ impl<'a> KeySample<'a> {
         // A row with a weight stands for many records.
         let are_many = partitions.len() >= MIN_RECORDS || layout.weight.is_some();
         match distinct(partitions)[..] {
-            [partition] if are_many && layout.key_form.encoding.bytes(text).is_ok() => Some(partition),
+            [partition] if are_many && decode_key(layout.key_form.encoding, text).is_ok() => Some(partition),
             _ => None,
         }
     }
@@ -303,8 +304,9 @@ impl<'a> KeySample<'a> {
     /// Returns whether the decoded keys make more sense than the texts.
     fn looks_like(&self, encoding: KeyEncoding, form: &KeyForm) -> bool {
         let any_key = |is: fn(&str) -> bool| self.keys(form).any(|(text, _)| is(&text));
-        let mostly_decodes_to =
-            |is: fn(&[u8]) -> bool| self.is_mostly(form, |text| encoding.bytes(text).is_ok_and(|bytes| is(&bytes)));
+        let mostly_decodes_to = |is: fn(&[u8]) -> bool| {
+            self.is_mostly(form, |text| decode_key(encoding, text).is_ok_and(|bytes| is(&bytes)))
+        };
         // Some short words are valid Base64 by chance.
         let is_text = |bytes: &[u8]| bytes.len() > 4 && bytes.iter().all(|byte| (b' '..=b'~').contains(byte));
         // Decoded keys make sense if they are printable text, or have the schema registry's wire format.

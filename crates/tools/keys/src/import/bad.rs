@@ -1,6 +1,6 @@
 //! Bad rows, which an import cannot count, with the reasons.
 
-use crate::key_encoding::KeyEncoding;
+use partitura_engine::base::KeyEncoding;
 
 /// The reason why a row is bad.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]

@@ -6,11 +6,12 @@ use super::pattern_rows::{NoRecord, PatternRows};
 use super::row::{RawKey, RowFields};
 use super::total::HeaviestRow;
 use super::{Import, Progress, SampleRecord, SourceLine, TimeSpan, json};
-use crate::key_encoding::KeyEncoding;
+use crate::key_encoding::decode_key;
 use crate::keys::{KeyIndex, Keys, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
+use partitura_engine::base::KeyEncoding;
 use partitura_format::Charset;
 use std::borrow::Cow;
 
@@ -290,7 +291,7 @@ impl Collector {
     /// limit on keys is reached.
     fn intern(&mut self, text: &str) -> Result<KeyIndex, BadKind> {
         let encoding = self.layout.key_form.encoding;
-        let key = encoding.bytes(text).map_err(|_| BadKind::from(encoding))?;
+        let key = decode_key(encoding, text).map_err(|_| BadKind::from(encoding))?;
         self.intern_with(&key, text.len(), |keys, hash| keys.insert(text, hash))
     }
 

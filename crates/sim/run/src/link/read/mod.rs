@@ -11,6 +11,7 @@ use crate::ActionOrigin;
 use crate::plan::with_script;
 use crate::stage::StageTab;
 use crate::{Action, Plan, RecordName};
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::{
@@ -18,7 +19,6 @@ use partitura_engine::setup::{
     parse_action_for,
 };
 use partitura_engine::sim::Command;
-use partitura_keys::KeyEncoding;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::practice::PathId;
 use partitura_lesson::{BUILT_IN, Revision, Scenario, ViewId};

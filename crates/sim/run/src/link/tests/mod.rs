@@ -1,8 +1,8 @@
 //! Tests that links survive writing and reading, and that damaged links are repaired.
 
 use super::*;
+use partitura_engine::base::KeyEncoding;
 use partitura_engine::sim::Command;
-use partitura_keys::KeyEncoding;
 
 fn world_cup() -> Link {
     Link::from_scenario(&Scenario::built_in("world-cup").unwrap())
