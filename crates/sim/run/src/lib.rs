@@ -16,7 +16,6 @@ mod action;
 pub mod attempt_result;
 mod busiest_key;
 pub mod chart;
-pub mod console;
 mod design;
 pub mod export;
 pub mod forecast;

@@ -7,6 +7,7 @@
 //! Start at [`Terminal`]. Each tool is a `tools::Tool` in its own file.
 
 mod access;
+mod attached;
 mod broker_names;
 mod call;
 mod clock;
@@ -28,6 +29,7 @@ mod thrown;
 mod tools;
 mod window;
 
+pub use attached::{ConsoleEffects, ConsoleRun, LinkWriter, PlaybackConsole};
 pub use clock::START_MS;
 pub use complete::Completion;
 pub use prompt::Prompt;

@@ -3,7 +3,7 @@
 use super::*;
 use crate::computation::stale_metadata;
 use crate::timeline::scene::TimelineScene;
-use partitura_run::console::PlaybackConsole;
+use partitura_console::PlaybackConsole;
 use partitura_run::intent::Intent;
 use partitura_run::symptom::{SymptomKind, Symptoms};
 

@@ -4,11 +4,11 @@ mod playback;
 
 pub use playback::{ConsoleEffects, LinkWriter, PlaybackConsole};
 
-use crate::link::{Link, Origin};
-use crate::{Plan, Run};
-use partitura_console::Run as TerminalRun;
+use crate::Run as TerminalRun;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
+use partitura_run::link::{Link, Origin};
+use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
 /// A run without a picture, for `partitura console`.

@@ -1,11 +1,11 @@
 //! Attaches the console's window to the run on the screen.
 
-use crate::Plan;
-use crate::intent::Intent;
-use crate::playback::{IntentOutcome, Playback};
-use partitura_console::{Run as TerminalRun, TerminalWindow};
+use crate::{Run as TerminalRun, TerminalWindow};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
+use partitura_run::Plan;
+use partitura_run::intent::Intent;
+use partitura_run::playback::{IntentOutcome, Playback};
 
 /// A callback that returns the URL that replays a run, or a message that says why there is none.
 pub type LinkWriter<'w> = &'w dyn Fn(&Playback) -> Result<String, String>;

@@ -1,7 +1,7 @@
 use super::*;
-use crate::Run;
-use crate::link::Link;
-use partitura_console::{AfterLine, OutputKind, Prompt, Stream, examples};
+use crate::{AfterLine, OutputKind, Prompt, Stream, examples};
+use partitura_run::Run;
+use partitura_run::link::Link;
 
 const SERVER: &str = "--bootstrap-server $BOOTSTRAP";
 

@@ -1,5 +1,5 @@
 use super::*;
-use partitura_console::{Stream, Terminal};
+use crate::{Stream, Terminal};
 use partitura_engine::base::Random;
 use partitura_engine::observe::Metric;
 use partitura_engine::sim::Selection;
@@ -250,10 +250,8 @@ fn a_misleading_answer_gets_one_line() {
 
 #[test]
 fn a_command_from_an_old_post_says_what_replaced_it() {
-    let file: serde_json::Value = serde_json::from_str(include_str!(
-        "../../../../tools/console/tests/console/recorded/18-old-posts.json"
-    ))
-    .unwrap();
+    let file: serde_json::Value =
+        serde_json::from_str(include_str!("../../tests/console/recorded/18-old-posts.json")).unwrap();
     let recordings = file["recordings"]
         .as_array()
         .unwrap()
