@@ -3,8 +3,8 @@
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::ViewId;
-use partitura_run::intent::Intent;
-use partitura_run::preset::Preset;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
 use yew::prelude::*;
 
 #[partitura_component::component]

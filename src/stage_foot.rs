@@ -8,10 +8,10 @@ use crate::timeline::{Scrubber, revert_button};
 use crate::views::drawing::use_with_picture;
 use partitura_format::grouped;
 use partitura_run::Side;
-use partitura_run::intent::{Intent, UndoDirection};
+use partitura_run::controls::intent::{Intent, UndoDirection};
+use partitura_run::controls::preset::Preset;
+use partitura_run::controls::stage::MilestoneStop;
 use partitura_run::playback::Playback;
-use partitura_run::preset::Preset;
-use partitura_run::stage::MilestoneStop;
 use partitura_scene::stage::{Counter, counters};
 use yew::prelude::*;
 

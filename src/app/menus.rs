@@ -8,7 +8,7 @@ use crate::panel::events;
 use crate::store;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::compare;
 use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
 use partitura_scene::panel::result::{self, Trial};

@@ -6,7 +6,7 @@ use crate::context::RunContext;
 use crate::dialogs::{embed, export, import_cluster, real_kafka, sizing};
 use crate::views::drawing::file;
 use gloo::file::Blob;
-use partitura_run::export::ExportFormat;
+use partitura_run::headless::export::ExportFormat;
 use partitura_scene::menu::more::MoreEntry;
 use yew::platform::spawn_local;
 

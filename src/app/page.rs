@@ -25,7 +25,7 @@ use partitura_engine::base::Micros;
 use partitura_format::clock_ms;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use yew::prelude::*;
 
 /// Lays out the page of a run: the header, the text, the picture, the panel and the timeline. The style sheets arrange

@@ -2,7 +2,7 @@
 
 use crate::browser::set_recovery;
 use crate::context::{Pace, PageState, use_run};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use partitura_run::playback::Mode;
 use yew::prelude::*;
 

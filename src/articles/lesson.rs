@@ -6,7 +6,7 @@ use crate::lesson::text::prose;
 use partitura_draw::StaticPicture;
 use partitura_handbook::lesson_address;
 use partitura_lesson::Scenario;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::lesson::still::StepPictures;
 use yew::html;
 

@@ -14,7 +14,7 @@ use crate::context::{PageState, RunContext};
 use partitura_design_board::{Board, ConnectionCandidate, Direction, Edit, PartId};
 use partitura_lesson::ViewId;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Mode;
 use std::rc::Rc;
 use yew::Callback;

@@ -5,7 +5,7 @@ use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_design_board::{Board, Edit, PartKind};
 use partitura_format::counted;
-use partitura_run::intent::{Intent, UndoDirection};
+use partitura_run::controls::intent::{Intent, UndoDirection};
 use yew::prelude::*;
 
 const KINDS: [(PartKind, &str); 5] = [

@@ -8,7 +8,7 @@ use partitura_exam::{Homework, plan_of};
 use partitura_judge::Replay;
 use partitura_lesson::practice::PathId;
 use partitura_run::Plan;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use partitura_store::TabState;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -6,7 +6,7 @@ use crate::context::{Pace, RunContext, use_run};
 use partitura_judge::{Replay, flaw_metric};
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::{Plan, Side};
 use std::rc::Rc;
 use yew::prelude::*;

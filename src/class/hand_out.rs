@@ -4,7 +4,7 @@ use crate::components::code_block::code_block;
 use crate::context::article;
 use crate::dialogs::share::qr::QrOffer;
 use partitura_exam::{Assignment, ClassPage};
-use partitura_run::link::Task;
+use partitura_run::plan::link::Task;
 use yew::prelude::*;
 
 /// Renders what a teacher hands out for an assignment: its link and QR code, and links to its worksheet and answers.

@@ -7,7 +7,7 @@ use crate::slides::toggle_full_screen;
 use gloo::events::{EventListener, EventListenerOptions};
 use partitura_exam::ready_class::{PARTS, address_of};
 use partitura_exam::{ClassPage, title_of};
-use partitura_run::handout::QrPicture;
+use partitura_run::plan::handout::QrPicture;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

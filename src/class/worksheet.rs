@@ -6,7 +6,7 @@ use crate::site::{FilesMissing, heading, print_button, waiting};
 use crate::worker::JobWorker;
 use partitura_exam::{Assignment, best_choices, best_design, is_challenge, title_of};
 use partitura_lesson::{Answers, Ask, Revision, Scenario, Solution};
-use partitura_run::guess::{GivenAnswer, Guess};
+use partitura_run::controls::guess::{GivenAnswer, Guess};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -6,7 +6,7 @@ use crate::components::status_line::status_line;
 use crate::context::{Pace, Pane, use_run};
 use crate::views::{Picture, ViewProps};
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::status_line::StatusLine;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::components::form::SelectField;
 use crate::components::symptom_badge::symptom_badge;
 use partitura_engine::sim::Selection;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::panel::settings::Values;
 use partitura_scene::shown::ShownRun;
 use partitura_scene::topic_bar::{TopicBar, TopicEntry};

@@ -3,9 +3,9 @@
 use super::button::button;
 use super::icon::{Icon, icon_svg};
 use partitura_lesson::Speed;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::speed;
+use partitura_run::time::speed;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 

@@ -13,7 +13,7 @@ use output::ConsoleOutput;
 use partitura_console::DroppedFile;
 use partitura_format::decode_lossy;
 use partitura_lesson::Speed;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use state::{ConsoleMsg, ConsoleState};
 use yew::platform::spawn_local;
 use yew::prelude::*;

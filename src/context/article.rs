@@ -9,7 +9,7 @@ use crate::browser::{has_articles, home};
 use gloo::utils::{document, window};
 use partitura_handbook::lesson_address;
 use partitura_handbook::{Chapter, HandbookAddress};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use web_sys::Element;
 
 /// Returns the article element that came with the page, or `None` if there is none or the app has replaced it.

@@ -7,7 +7,7 @@ use partitura_design_board::plan_with_design;
 use partitura_format::decode;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, Revision, Scenario, ScenarioError, ScenarioErrors};
-use partitura_run::link::Origin;
+use partitura_run::plan::link::Origin;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

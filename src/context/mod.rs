@@ -23,9 +23,9 @@ pub use state::PageState;
 
 use crate::browser::wake_frames;
 use pace::Revisions;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::redraw::DuePart;
+use partitura_run::time::redraw::DuePart;
 use partitura_run::{Side, Sides};
 use partitura_scene::compare::differs::{Difference, differences, titles};
 use partitura_scene::shown::ShownRun;

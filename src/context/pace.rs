@@ -1,7 +1,7 @@
 //! How often a component is drawn while the run plays. The parts take turns, so that no frame draws the whole page.
 
 use partitura_run::Side;
-use partitura_run::redraw::DuePart;
+use partitura_run::time::redraw::DuePart;
 use yewdux::Store;
 
 /// How often a component is rendered while the run plays. Every component is also rendered after each change, and when

@@ -4,8 +4,8 @@ use super::text::prose;
 use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
 use partitura_lesson::Choice;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 use yew::{Callback, Html, classes, html};
 

@@ -7,7 +7,7 @@ use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::MAX_KEY_BYTES;
 use partitura_lesson::{Control, ControlKind, ControlValue};
-use partitura_run::intent::{ControlInput, Intent};
+use partitura_run::controls::intent::{ControlInput, Intent};
 use partitura_run::playback::Playback;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

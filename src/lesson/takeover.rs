@@ -4,8 +4,8 @@
 use super::text::typed_number;
 use crate::context::{Pace, PageState, article, use_run};
 use gloo::utils::document;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

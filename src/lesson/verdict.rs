@@ -2,7 +2,7 @@
 
 use super::text::prose;
 use partitura_lesson::Glossary;
-use partitura_run::guess::Verdict;
+use partitura_run::controls::guess::Verdict;
 use yew::{Html, classes, html};
 
 const NO_SOLUTION: &str = "You changed the run, so none of the answers is right.";

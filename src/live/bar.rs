@@ -6,8 +6,8 @@ use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
 use partitura_format::{counted, seconds_down};
-use partitura_run::intent::Intent;
-use partitura_run::live::Feed;
+use partitura_run::controls::intent::Intent;
+use partitura_run::time::live::Feed;
 use yew::prelude::*;
 use yewdux::prelude::*;
 

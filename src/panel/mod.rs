@@ -12,7 +12,7 @@ pub use settings::search_settings;
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, icon_svg};
 use crate::context::{Pace, PageState, PanelTab, RunContext, use_run};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side, TargetSides};
 use partitura_scene::marks::Highlights;

@@ -11,7 +11,7 @@ use crate::context::{Notices, PageState, RunContext, address};
 use partitura_exam::ready_class;
 use partitura_lesson::ListedLesson;
 use partitura_lesson::practice::PathId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::lesson::order::{NextLesson, next_after};
 use partitura_scene::slides::beat::{Beat, Move};
 use yewdux::Store;

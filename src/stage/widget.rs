@@ -6,7 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::keyed_text::keyed_text;
 use crate::context::{MenuKind, RunContext};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::stage::{Control, Widget};
 use partitura_scene::target::Target;
 use yew::prelude::*;

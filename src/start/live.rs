@@ -8,10 +8,10 @@ use crate::dialogs::import_cluster;
 use crate::views::drawing::DrawnPicture;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::intent::Intent;
-use partitura_run::link::Link;
-use partitura_run::preset::Preset;
-use partitura_run::stage::StageLink;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
+use partitura_run::controls::stage::StageLink;
+use partitura_run::plan::link::Link;
 use partitura_scene::lesson::live;
 use yew::prelude::*;
 

@@ -12,7 +12,7 @@ use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
 use partitura_format::{clock_ms, clock_s, counted, grouped};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place_marks, position, ticks};
 use partitura_scene::timeline::scene::TimelineScene;
 use std::mem::take;

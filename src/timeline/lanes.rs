@@ -3,8 +3,8 @@
 use crate::components::button::button;
 use partitura_engine::base::Micros;
 use partitura_format::clock_ms;
-use partitura_run::history::Mark;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
+use partitura_run::derived::history::Mark;
 use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::percent;
 use yew::{Callback, Html, html};

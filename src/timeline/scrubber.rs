@@ -2,7 +2,7 @@
 
 use crate::context::{Pace, use_run};
 use partitura_format::clock_ms;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::timeline::layout::percent;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

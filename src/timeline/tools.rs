@@ -3,8 +3,8 @@
 use crate::components::button::button;
 use crate::components::icon::{Icon, icon_svg};
 use partitura_format::capitalised;
-use partitura_run::intent::{Intent, UndoDirection};
-use partitura_run::landmark::Landmark;
+use partitura_run::controls::intent::{Intent, UndoDirection};
+use partitura_run::time::landmark::Landmark;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 

@@ -20,8 +20,8 @@ use partitura_exam::{DesignMarks, MockRuns, MockSubmission};
 use partitura_import::Report;
 use partitura_judge::{Objection, TestOutcome, TestRun};
 use partitura_lesson::{Revision, Scenario, Solution};
-use partitura_run::metric_change::MetricChange;
-use partitura_run::stage::FixTable;
+use partitura_run::controls::stage::FixTable;
+use partitura_run::derived::metric_change::MetricChange;
 use partitura_worker_jobs::{Job, JobReply, SentDesign, SentRun};
 use yew::platform::spawn_local;
 

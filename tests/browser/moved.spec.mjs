@@ -1,4 +1,4 @@
-// The marks on the start page for lessons that were merged into others. `crates/sim/run/src/link/upgrade/moved.rs` tests their links.
+// The marks on the start page for lessons that were merged into others. `crates/sim/run/src/plan/link/upgrade/moved.rs` tests their links.
 
 import { readFileSync } from "node:fs";
 import { expect, test, visit } from "./support.mjs";

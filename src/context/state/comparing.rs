@@ -3,7 +3,7 @@
 use super::PageState;
 use crate::browser::is_narrower;
 use crate::context::{Pane, PanelTab, RunContext, address};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::{Plan, Side};
 use partitura_scene::panel::result::Trial;
 

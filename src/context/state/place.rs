@@ -7,7 +7,7 @@ use crate::store;
 use partitura_exam::Homework;
 use partitura_lesson::practice::{JudgedGuess, PathId, SavedGuess, SavedGuesses};
 use partitura_lesson::{Ask, NamedAnswer, Revision, Scenario, lesson_address};
-use partitura_run::guess::{GivenAnswer, Guess};
+use partitura_run::controls::guess::{GivenAnswer, Guess};
 use partitura_scene::lesson::order::next_after;
 use partitura_store::{ContinueLink, FinishedLessons, TabState};
 

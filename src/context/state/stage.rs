@@ -4,8 +4,8 @@
 use super::PageState;
 use crate::store;
 use partitura_lesson::is_free_mode;
+use partitura_run::controls::stage::StageLink;
 use partitura_run::playback::Mode;
-use partitura_run::stage::StageLink;
 use partitura_store::Preferences;
 
 impl PageState {

@@ -5,7 +5,7 @@ use crate::context::RunContext;
 use partitura_engine::base::BrokerId;
 use partitura_engine::base::KeyEncoding;
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_scene::destination::Destination;
 use partitura_scene::target::Target;

@@ -6,7 +6,7 @@ use crate::components::dialog::Dialog;
 use crate::context::{PageState, RunContext};
 use crate::worker::JobWorker;
 use futures::future::{AbortHandle, Abortable};
-use partitura_run::export::ExportFormat;
+use partitura_run::headless::export::ExportFormat;
 use partitura_worker_jobs::{ExportJob, Job, JobReply};
 use web_sys::Blob;
 use web_sys::js_sys::Array;

@@ -9,7 +9,7 @@ use crate::context::{Pace, RunContext, use_run};
 use crate::views::open_key_file;
 use gloo::events::EventListener;
 use input::{Paste, PasteBox};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use report::ImportResult;
 use yew::platform::spawn_local;
 use yew::prelude::*;

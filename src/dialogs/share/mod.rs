@@ -1,5 +1,5 @@
 //! The dialog *Share*: the link to the open run, a title and a task for it, its QR code, and the same as a file.
-//! Its rules are in `partitura_run::handout`.
+//! Its rules are in `partitura_run::plan::handout`.
 
 pub mod qr;
 
@@ -9,8 +9,8 @@ use crate::components::dialog::Dialog;
 use crate::components::form::{TextField, checkbox, note};
 use crate::context::{Pace, PageState, RunContext, article, files, use_run};
 use partitura_lesson::practice::PathId;
-use partitura_run::handout::HandoutForm;
-use partitura_run::link::Task;
+use partitura_run::plan::handout::HandoutForm;
+use partitura_run::plan::link::Task;
 use qr::QrOffer;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};

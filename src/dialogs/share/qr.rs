@@ -4,8 +4,8 @@ use crate::browser::is_local_file;
 use crate::components::button::button;
 use crate::components::dialog::Dialog;
 use crate::components::form::{note, warning};
-use partitura_run::handout::{QrPicture, QrReach};
-use partitura_run::link::Task;
+use partitura_run::plan::handout::{QrPicture, QrReach};
+use partitura_run::plan::link::Task;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

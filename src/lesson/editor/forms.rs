@@ -6,7 +6,7 @@ use crate::components::form::{NumberField, SelectField, TextField, note};
 use partitura_engine::base::Micros;
 use partitura_format::time_exact;
 use partitura_lesson::{Draft, FieldPath, ScriptEntry};
-use partitura_run::link::Task;
+use partitura_run::plan::link::Task;
 use yew::prelude::*;
 
 const SPEEDS: [&str; 11] = [

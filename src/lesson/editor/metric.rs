@@ -8,7 +8,7 @@ use crate::components::button::button;
 use crate::components::form::{TextField, note, warning};
 use crate::worker;
 use partitura_lesson::{FieldPath, StepMetric};
-use partitura_run::metric_change::MetricChange;
+use partitura_run::derived::metric_change::MetricChange;
 use yew::prelude::*;
 
 /// The state of the search for metrics that change during the step being edited.

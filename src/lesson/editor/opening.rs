@@ -6,7 +6,7 @@ use crate::context::{Problems, RunContext, address, files};
 use crate::store;
 use partitura_engine::setup::Setting;
 use partitura_lesson::{Draft, Drafts, EMPTY, FieldPath, StoredDraft};
-use partitura_run::free_mode::FREE_RATE;
+use partitura_run::plan::free_mode::FREE_RATE;
 use partitura_store::TabState;
 use wasm_bindgen::JsCast;
 use web_sys::js_sys::Math;

@@ -5,7 +5,7 @@ use super::state::{FocusTarget, Message};
 use crate::context::{PageState, files};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Draft, FieldPath, Speed, StepRecording};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 
 /// The simulated time after which a new cluster has its topic and its group.

@@ -10,7 +10,7 @@ use crate::context::{Pace, PanelTab, RunContext, use_run};
 use list::EventList;
 use partitura_engine::base::EventId;
 use partitura_engine::trace::Event;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::panel::about::target_name;
 use partitura_scene::panel::events::{EventFilter, Explanation, event_rows, explain, find};
 use partitura_scene::target::Target;

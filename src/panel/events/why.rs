@@ -3,7 +3,7 @@
 use crate::browser::{bring_into_view, focus_in_place};
 use partitura_engine::base::Micros;
 use partitura_format::{clock_ms, clock_us, counted};
-use partitura_run::why::{Cause, ChainEnd, ChainLink, PermissionStatus};
+use partitura_run::derived::why::{Cause, ChainEnd, ChainLink, PermissionStatus};
 use partitura_scene::panel::events::Explanation;
 use std::rc::Rc;
 use web_sys::HtmlElement;

@@ -13,8 +13,8 @@ use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
 use partitura_format::{clock_ms, counted, grouped};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
-use partitura_run::intent::Intent;
-use partitura_run::symptom::{Bottleneck, BottleneckCause};
+use partitura_run::controls::intent::Intent;
+use partitura_run::derived::symptom::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultLine, ResultMetrics, Trial,

@@ -3,7 +3,7 @@
 use crate::components::button::button;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Selection;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use yew::prelude::*;

@@ -6,7 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::shortened;
 use partitura_run::Side;
-use partitura_run::live_change::ChangeEffect;
+use partitura_run::plan::live_change::ChangeEffect;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::scale::{MAX_POSITION, Scale};
 use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, index_of};

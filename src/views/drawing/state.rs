@@ -3,7 +3,7 @@
 use crate::context::{Pace, use_run};
 use partitura_engine::base::KeyEncoding;
 use partitura_run::Side;
-use partitura_run::chart::ChartLanes;
+use partitura_run::controls::chart::ChartLanes;
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::Drawing;
 use std::cell::RefCell;

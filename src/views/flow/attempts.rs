@@ -8,7 +8,7 @@ use crate::context::{Pace, use_run};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use partitura_format::clock_ms;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::{RecordName, Side};
 use partitura_scene::views::flow::attempts::{Attempt, AttemptResult, RecordAttempts};
 use wasm_bindgen::JsCast;

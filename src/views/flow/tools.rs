@@ -7,7 +7,7 @@ use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::ViewId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

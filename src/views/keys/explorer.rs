@@ -10,7 +10,7 @@ use partitura_keys::{
     ClientHash, Guess, Import, InferredPartitioning, KeyIndex, KeyPartitions, Keys, Layout, Partitioner,
     PartitionerSource, Refusal, SampleBias, placed,
 };
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
 use partitura_scene::views::keys::change::{PartitionCountChange, change, partitions_before_and_after};
 use partitura_scene::views::keys::metrics::{LoadMetrics, metrics};

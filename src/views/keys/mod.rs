@@ -14,7 +14,7 @@ use explorer::Explorer;
 use partitura_engine::base::KeyEncoding;
 use partitura_engine::setup::Setting;
 use partitura_lesson::{STAGE, ViewId};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::{Plan, Run, Side};
 use partitura_scene::computation::stale_metadata;
 use partitura_scene::views::keys::run_load::{RunLoad, RunLoadKey};

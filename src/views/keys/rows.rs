@@ -10,7 +10,7 @@ use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_format::{counted, grouped};
-use partitura_run::symptom::Heat;
+use partitura_run::derived::symptom::Heat;
 use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::metrics::{LoadMetrics, PartitionLoad, TopKey};

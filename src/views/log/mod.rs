@@ -7,7 +7,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::context::{Pace, use_run};
 use partitura_engine::sim::Command;
 use partitura_lesson::ViewId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::views::log::files::{HEADS, rows};
 use partitura_scene::views::log::writers::{LogWriter, writers};
 use yew::prelude::*;

@@ -8,7 +8,7 @@ use crate::context::{Pace, RunContext, use_run};
 use crate::dialogs::sizing;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_scene::views::{DRAWN_VIEWS, DrawnView};
 use yew::prelude::*;
 

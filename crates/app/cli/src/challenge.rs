@@ -10,7 +10,7 @@ use partitura_judge::{Design, Examination, Examiner, Hint, Objection, Requiremen
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::{CHALLENGES, ViolationKind};
 use partitura_run::Plan;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::io::Write as _;

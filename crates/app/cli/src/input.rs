@@ -4,7 +4,7 @@ use crate::end::Failure;
 use partitura_engine::setup::did_you_mean;
 use partitura_format::{Decoder, decode};
 use partitura_lesson::{BUILT_IN, Scenario, ScenarioErrors};
-use partitura_run::link::{Link, MovedLink};
+use partitura_run::plan::link::{Link, MovedLink};
 use std::collections::VecDeque;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};

@@ -1,7 +1,7 @@
 //! `partitura challenge ID DESIGN`.
 
 use crate::program::{json_of, partitura};
-use partitura_run::link::{Link, Origin};
+use partitura_run::plan::link::{Link, Origin};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::Output;

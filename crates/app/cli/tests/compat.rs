@@ -2,7 +2,7 @@
 
 use crate::program::{json_of, partitura, success, successful_json};
 use partitura_lesson::{Revision, Scenario};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};

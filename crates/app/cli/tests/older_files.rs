@@ -2,7 +2,7 @@
 
 use crate::program::{partitura, stderr, successful_json};
 use partitura_lesson::{Draft, Scenario};
-use partitura_run::link::{Link, Origin};
+use partitura_run::plan::link::{Link, Origin};
 use std::rc::Rc;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/compat/older");

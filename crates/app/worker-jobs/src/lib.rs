@@ -8,10 +8,10 @@ use partitura_import::{Cluster, Report};
 use partitura_judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Revision, Scenario, ScenarioErrors, Solution};
-use partitura_run::export::{Export, ExportFormat};
-use partitura_run::link::{Link, Origin};
-use partitura_run::metric_change::MetricChange;
-use partitura_run::stage::{FixTable, compare_fixes};
+use partitura_run::controls::stage::{FixTable, compare_fixes};
+use partitura_run::derived::metric_change::MetricChange;
+use partitura_run::headless::export::{Export, ExportFormat};
+use partitura_run::plan::link::{Link, Origin};
 use partitura_run::{Plan, Run};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -353,7 +353,10 @@ mod tests {
 
     #[test]
     fn the_warm_up_plays_each_fix() {
-        assert_eq!(warm_up().unwrap().outcomes.len(), partitura_run::stage::Fix::ALL.len());
+        assert_eq!(
+            warm_up().unwrap().outcomes.len(),
+            partitura_run::controls::stage::Fix::ALL.len()
+        );
     }
 
     #[test]

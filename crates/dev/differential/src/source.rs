@@ -5,7 +5,7 @@ use crate::plan::Plan;
 use crate::{Result, variation};
 use partitura_engine::setup::did_you_mean;
 use partitura_lesson::{BUILT_IN, Scenario, is_free_mode};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 
 /// Reads an experiment from each of `sources`, which are lessons, files or links. If there are none, takes all lessons
 /// that the driver can play. Fails if a named scenario cannot be played, before any time is spent on the others.

@@ -5,7 +5,9 @@ use crate::source::{self, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Modules that only group others. Each module inside them counts by itself.
-const GROUPS: [&str; 4] = ["apps", "client", "server", "views"];
+const GROUPS: [&str; 9] = [
+    "apps", "client", "server", "views", "plan", "time", "controls", "derived", "headless",
+];
 
 /// The dependencies between the top-level modules of a crate, without those of tests.
 #[derive(Debug, Default)]

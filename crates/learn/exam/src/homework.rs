@@ -6,7 +6,7 @@
 use crate::Assignment;
 use partitura_engine::base::ShortMap;
 use partitura_lesson::{NamedAnswer, Scenario};
-use partitura_run::guess::GivenAnswer;
+use partitura_run::controls::guess::GivenAnswer;
 use serde::{Deserialize, Serialize};
 
 /// A student's first answer to a question.

@@ -5,7 +5,7 @@ use crate::{FirstAnswer, Marking, StudentSubmission};
 use partitura_engine::base::ShortMap;
 use partitura_format::{counted, listed_up_to};
 use partitura_lesson::Revision;
-use partitura_run::guess::GivenAnswer;
+use partitura_run::controls::guess::GivenAnswer;
 
 /// Returns the notes on the submission with the index `row`.
 pub(crate) fn on_hand_in(marking: &Marking, row: usize) -> Vec<String> {

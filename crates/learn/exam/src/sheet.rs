@@ -6,7 +6,7 @@ use partitura_format::{listed, listed_up_to};
 use partitura_judge::RequirementState;
 use partitura_lesson::challenge::Challenge;
 use partitura_lesson::{Revision, Solution};
-use partitura_run::guess::{GivenAnswer, Guess};
+use partitura_run::controls::guess::{GivenAnswer, Guess};
 use std::rc::Rc;
 
 /// One cell of the grade table: a student's result for one question or requirement.

@@ -2,7 +2,7 @@ use super::*;
 use partitura_engine::base::Random;
 use partitura_lesson::practice::{COMMON, PracticeMemory, QuestionBank};
 use partitura_lesson::{Answers, Revision, Scenario};
-use partitura_run::guess::GivenAnswer;
+use partitura_run::controls::guess::GivenAnswer;
 use serde_json::{Value, json};
 
 const GOOD: &str = include_str!("../../judge/tests/designs/payments/pass-retry-in-place.toml");

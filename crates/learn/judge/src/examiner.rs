@@ -9,7 +9,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::{ViolationKind, ViolationLimits};
 use partitura_run::Action;
-use partitura_run::link::write_action;
+use partitura_run::plan::link::write_action;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 

@@ -5,7 +5,7 @@
 //! applies each hint.
 
 use partitura_engine::setup::Setting;
-use partitura_run::remedy::RemedyKind;
+use partitura_run::derived::remedy::RemedyKind;
 use serde::{Deserialize, Serialize};
 
 /// The cause of a violation in a run, with a hint on how to fix it.

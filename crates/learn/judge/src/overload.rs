@@ -11,7 +11,7 @@ use partitura_engine::setup::Commit;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
 use partitura_lesson::challenge::ChallengeDatabase;
-use partitura_run::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
+use partitura_run::derived::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 

@@ -4,7 +4,7 @@ use super::playing::TICK_US;
 use super::{Finding, FlawReport, TestOutcome};
 use partitura_engine::base::Micros;
 use partitura_lesson::challenge::Challenge;
-use partitura_run::link::read_action;
+use partitura_run::plan::link::read_action;
 use partitura_run::{Action, Plan};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;

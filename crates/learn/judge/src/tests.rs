@@ -3,7 +3,7 @@ use partitura_engine::setup::ScopedSetting;
 use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::ViolationKind;
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 
 /// One consumer that is fast enough, on one copy, and a database that does not recognise repeats.
 const PLAIN: &str = "notifications;group.id=senders;consumers=2;partitions=2;sink.name=provider";

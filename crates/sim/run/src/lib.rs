@@ -1,78 +1,39 @@
 //! A run: a scenario, a seed, changed settings, the user's actions, and the resulting world. The page
 //! and the command line both use this crate.
 //!
-//! - A [`Plan`] defines a run, and a [`link`] is a plan as text.
-//! - A [`Run`] plays a plan. Its [`projections`] keep data about events that the trace has dropped, and [`symptom`]
-//!   detects current problems.
-//! - A [`playback`] holds one or two runs, plus the speed, lesson step and undo history. It carries out each user
-//!   [`intent`].
-//! - [`why`] finds the causes of an event, and [`export`] writes a run to a file.
-//! - A [`live`] run follows the growing [journal](partitura_lesson::journal) of a run with real clients.
-//! - A [`handout`] shares a run with a class of students.
+//! - A [`Plan`] defines a run. [`plan`] has it, and its form as a link.
+//! - A [`Run`] plays a plan, and [`time`] moves it forwards and backwards.
+//! - The [`playback`] holds one or two runs, plus the speed, the lesson's step and the undo history. It carries out what
+//!   a person does with the [`controls`].
+//! - [`derived`] has what the views read from a run, such as its symptoms.
+//! - [`headless`] plays a run without a picture.
 //!
 //! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.
 
-mod action;
-pub mod attempt_result;
-mod busiest_key;
-pub mod chart;
-mod design;
-pub mod export;
-pub mod forecast;
-pub mod free_mode;
-pub mod guess;
-pub mod handout;
-pub mod headline;
-pub mod heap;
-pub mod history;
-pub mod holds;
-pub mod intent;
-mod keyframes;
-pub mod landmark;
-pub mod legs;
-pub mod link;
-pub mod live;
-pub mod live_change;
-pub mod lookahead;
-pub mod metric_change;
-pub mod outlook;
-pub mod pair;
+pub mod controls;
+pub mod derived;
+pub mod headless;
 pub mod plan;
 pub mod playback;
-pub mod player;
-pub mod preset;
-pub mod projections;
-pub mod real_client;
-mod record_name;
-pub mod redraw;
-pub mod remedy;
-mod scripted;
 mod side;
-mod span;
-pub mod speed;
-pub mod stage;
-pub mod symptom;
+pub mod time;
 mod topics;
-mod travel;
-pub mod trial;
-pub mod units;
-pub mod why;
 
-pub use action::{Action, ActionOrigin};
-pub use busiest_key::busiest_key;
-pub use plan::Plan;
-pub use record_name::RecordName;
+pub use controls::busiest_key::busiest_key;
+pub use derived::record_name::RecordName;
+pub use plan::action::{Action, ActionOrigin};
+pub use plan::definition::Plan;
 pub use side::{Side, Sides, TargetSides};
 
-use crate::why::{Labels, command_label};
+use crate::derived::why::{Labels, command_label};
+use derived::projections::Projections;
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{GroupIndex, Micros, OffsetSpan, TopicIndex};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Scenario;
-use projections::Projections;
 use std::rc::Rc;
-use travel::SeekCache;
+use time::travel::SeekCache;
 
 #[cfg(test)]
 #[global_allocator]
@@ -84,7 +45,7 @@ pub struct Run {
     setup: Rc<Setup>,
     world: World,
     /// The server's journal, if this is a live run. The journal's entries replace the plan's actions.
-    feed: Option<live::Feed>,
+    feed: Option<time::live::Feed>,
     /// The number of plan actions or journal entries executed so far.
     done: usize,
     /// The index of the open lesson step.
@@ -97,7 +58,7 @@ pub struct Run {
     /// Whether nothing draws the run, so that its projections can stay empty.
     is_headless: bool,
     travel: SeekCache,
-    lookahead: lookahead::Lookahead,
+    lookahead: time::lookahead::Lookahead,
 }
 
 /// The number of inputs that the world handles between two checks of the wall clock and of new events.
@@ -330,7 +291,7 @@ impl Run {
             return Err(Self::ONLY_ONCE.to_owned());
         }
         let command = self.addressed(command.clone());
-        let known = plan::with_script(&self.setup, &self.plan.actions);
+        let known = plan::definition::with_script(&self.setup, &self.plan.actions);
         let checked = check_command(&command).and_then(|()| check_nodes(&command, &known));
         checked.map_err(|problem| problem.message)
     }
@@ -372,7 +333,7 @@ impl Run {
         // A continuous run, as in the free mode, has recorded earlier changes of the setting as actions.
         if self.is_continuous() {
             // Partitions added or values redeployed earlier in the run would override the new value.
-            let index = live_change::index(self.focus(), setting.scope());
+            let index = plan::live_change::index(self.focus(), setting.scope());
             plan.forget_changes_of(setting, self.world.setup(), index);
         }
         plan.check_effect(setting)?;

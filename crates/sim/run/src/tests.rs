@@ -1,7 +1,7 @@
 //! Runs and the playback: restarts, intents, links, and two runs side by side.
 
-use crate::intent::Intent;
-use crate::link::Link;
+use crate::controls::intent::Intent;
+use crate::plan::link::Link;
 use crate::playback::{IntentOutcome, Playback};
 use crate::{Plan, Run, Side, TargetSides};
 use partitura_engine::base::{Micros, NodeId, SECOND};

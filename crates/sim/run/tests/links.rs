@@ -4,7 +4,7 @@
 //! `UPDATE=1 cargo test -p partitura-run --test all links` rewrites the digests.
 
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use serde_json::Value;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links.json");

@@ -7,7 +7,7 @@ use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{InterviewQuestion, Level, ProofCheckpoint, QuestionBank, QuestionSubject};
 use partitura_lesson::{BUILT_IN, is_free_mode};
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use std::collections::BTreeSet;
 
 fn bank() -> QuestionBank {

@@ -4,7 +4,7 @@ use partitura_engine::setup::Setup;
 use partitura_export::{DesignFile, design_files};
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use std::collections::BTreeMap;
 
 /// The files of the free mode with these parts of a link, after five seconds.

@@ -5,8 +5,8 @@ use crate::{Cluster, Partition, Topic};
 use partitura_engine::setup::{Limits, Setting};
 use partitura_lesson::ViewId;
 use partitura_run::Plan;
-use partitura_run::link::Task;
-use partitura_run::trial::{PartitionReading, PlacedTopic, Script, Trial};
+use partitura_run::headless::trial::{PartitionReading, PlacedTopic, Script, Trial};
+use partitura_run::plan::link::Task;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 

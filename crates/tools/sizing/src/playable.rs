@@ -6,8 +6,8 @@ use crate::size::ClusterSize;
 use partitura_engine::base::Limits;
 use partitura_engine::setup::Setting;
 use partitura_format::{bytes_rounded, counted, four_digits_rounded, grouped};
-use partitura_run::link::Task;
-use partitura_run::trial::Script;
+use partitura_run::headless::trial::Script;
+use partitura_run::plan::link::Task;
 
 /// The highest rate, in records per second, that a browser simulates with ease.
 const LIGHT_RATE: f64 = 20_000.0;

@@ -6,8 +6,8 @@ use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_engine::sim::{Command, Selection};
 use partitura_format::capitalised;
 use partitura_lesson::Scenario;
-use partitura_run::intent::Intent;
-use partitura_run::live_change::live_commands;
+use partitura_run::controls::intent::Intent;
+use partitura_run::plan::live_change::live_commands;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use super::{Board, BoardPart, PartId, PartKind};
 use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup, check_nodes};
 use partitura_engine::sim::Command;
 use partitura_lesson::challenge::Challenge;
-use partitura_run::plan::{configured, with_script};
+use partitura_run::plan::definition::{configured, with_script};
 use partitura_run::{Action, Plan};
 use tiny_sort::stable::sort_by_key;
 

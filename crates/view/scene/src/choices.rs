@@ -4,7 +4,7 @@ use crate::target::Target;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::setup::Setup;
 use partitura_run::RecordName;
-use partitura_run::chart::{ChartLanes, ChartWindow};
+use partitura_run::controls::chart::{ChartLanes, ChartWindow};
 
 /// The user's choices of what the pictures show. The default gives the picture that a lesson step shows.
 #[derive(Debug, Clone, PartialEq, Default)]

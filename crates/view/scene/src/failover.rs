@@ -2,8 +2,8 @@
 //! one step; only the picture separates them, in the holds before that step.
 
 use partitura_engine::observe::ClusterView;
-use partitura_run::holds::Hold;
-use partitura_run::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::time::holds::Hold;
 
 /// Changes `view` so that it shows the milestones up to that of `hold`.
 pub(crate) fn show_milestones(view: &mut ClusterView, hold: &Hold) {

@@ -4,8 +4,8 @@ use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
 use partitura_format::capitalised;
 use partitura_run::Run;
-use partitura_run::projections::keyless::KeylessRecords;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::keyless::KeylessRecords;
+use partitura_run::derived::projections::traffic::RecordId;
 use std::collections::BTreeSet;
 
 /// The subject of the records that a real client sends without a key.

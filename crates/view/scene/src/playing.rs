@@ -3,8 +3,8 @@
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::observe::{DrainTime, PartitionProgress, Rates};
 use partitura_lesson::{Scenario, Step};
-use partitura_run::intent::Intent;
-use partitura_run::link::Link;
+use partitura_run::controls::intent::Intent;
+use partitura_run::plan::link::Link;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;

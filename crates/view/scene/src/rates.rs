@@ -6,7 +6,7 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::Focus;
 use partitura_format::two_digits_rounded;
 use partitura_run::Run;
-use partitura_run::projections::system::{Party, RecordFlow};
+use partitura_run::derived::projections::system::{Party, RecordFlow};
 
 /// Returns the highest produce rate of the scenario in records per second, or the current rate if that is higher. This
 /// keeps the scales stable during playback.

@@ -3,10 +3,10 @@
 use crate::details::ShownDetails;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Pointer, Step};
-use partitura_run::forecast::ClipLoad;
+use partitura_run::controls::stage::StageTab;
+use partitura_run::derived::projections::traffic::NamedRecord;
 use partitura_run::playback::Playback;
-use partitura_run::projections::traffic::NamedRecord;
-use partitura_run::stage::StageTab;
+use partitura_run::time::forecast::ClipLoad;
 
 /// How a run is drawn at one moment: the size of the text, the details, the highlights, and what must stay hidden.
 #[derive(Clone, Copy)]

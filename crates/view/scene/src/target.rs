@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, PartitionId, System};
 use partitura_engine::command::Region;
 use partitura_lesson::ViewId;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 
 /// An element of a picture. Partitions are given by their index in the shown topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -113,7 +113,7 @@ impl TopicBar {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_run::symptom::Severity;
+    use partitura_run::derived::symptom::Severity;
 
     fn bar(count: usize, shown: usize, affected: &[(usize, Severity)]) -> TopicBar {
         let entry = |number: usize| TopicEntry {

@@ -1,7 +1,7 @@
 //! The order of partitions in a view that has no space for all of them.
 
 use partitura_engine::observe::PartitionView;
-use partitura_run::symptom::{Severity, SymptomKind, Symptoms};
+use partitura_run::derived::symptom::{Severity, SymptomKind, Symptoms};
 use std::cmp::Reverse;
 
 /// The smallest lag that affects the order, in records.

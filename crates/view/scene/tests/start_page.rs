@@ -4,8 +4,8 @@
 use partitura_draw::{escaped, svg_elements};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, STAGE, SUBJECTS, Scenario, ViewId};
 use partitura_run::Side;
-use partitura_run::link::{Link, MovedLink};
-use partitura_run::preset::Preset;
+use partitura_run::controls::preset::Preset;
+use partitura_run::plan::link::{Link, MovedLink};
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::{DrawingRequest, ViewState};
 use partitura_scene::lesson::live;

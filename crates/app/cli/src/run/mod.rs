@@ -18,8 +18,8 @@ use partitura_engine::setup::{
 };
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
-use partitura_run::export::event_json;
-use partitura_run::link::Link;
+use partitura_run::headless::export::event_json;
+use partitura_run::plan::link::Link;
 use played::{Playing, Run};
 use std::fs::File;
 use std::io::{self, BufWriter, Write as _};

@@ -5,7 +5,7 @@ use crate::input::{fragment_of_argument, read_link, read_scenario};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::Scenario;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use std::path::Path;
 
 /// A scenario, and the actions that a user took while it played.

@@ -3,7 +3,7 @@
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
 use partitura_engine::trace::{DeliveryOutcome, DuplicateKind};
 use partitura_format::counted;
-use partitura_run::real_client;
+use partitura_run::derived::real_client;
 use partitura_serve::ServeVerdict;
 use std::fmt::Display;
 

@@ -25,7 +25,7 @@ use fix::restart;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::Setting;
 use partitura_format::joined;
-use partitura_run::trial::Script;
+use partitura_run::headless::trial::Script;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::ops::Range;

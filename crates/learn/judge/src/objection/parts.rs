@@ -6,7 +6,7 @@ use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::setup::{Setting, Setup};
-use partitura_run::trial::PlacedTopic;
+use partitura_run::headless::trial::PlacedTopic;
 use tiny_sort::stable::sort_by_key;
 
 const OF_TOPICS: &[&Setting] = &[

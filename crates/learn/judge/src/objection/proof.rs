@@ -6,8 +6,8 @@ use super::risk::{Case, Risk, Subject};
 use super::rule::{FaultContext, Rule};
 use super::settings::Settings;
 use partitura_format::{counted, listed_up_to};
-use partitura_run::link::Task;
-use partitura_run::trial::{PlacedTopic, Script, Trial};
+use partitura_run::headless::trial::{PlacedTopic, Script, Trial};
+use partitura_run::plan::link::Task;
 
 /// The number of pairs of runs per risk. Each pair has a different seed, and injects its faults at a different time.
 const PAIRS: usize = 20;

@@ -6,7 +6,7 @@ use super::parts::Topic;
 use super::settings::Settings;
 use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
-use partitura_run::trial::{Reading, Script};
+use partitura_run::headless::trial::{Reading, Script};
 
 /// A rule that flags a potentially harmful setting, with a failure scenario that tests it.
 pub(super) struct Rule {

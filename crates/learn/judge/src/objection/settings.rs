@@ -2,7 +2,7 @@
 
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::{Scope, Setting, Setup};
-use partitura_run::trial::Script;
+use partitura_run::headless::trial::Script;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 

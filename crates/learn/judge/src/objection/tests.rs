@@ -8,7 +8,7 @@ use super::rule::Rule;
 use super::rules;
 use partitura_engine::sim::World;
 use partitura_run::Plan;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 
 const PIPELINE: &str = "group.id=step;more.topics=out;more.groups=last:1;step/output.topic=out;last/group.topics=out";
 const ORDERED: &str = "failure.policy=retry-topics;retry.keep.order=on";

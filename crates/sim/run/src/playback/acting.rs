@@ -1,7 +1,7 @@
 //! Acts on the running system, at the moment on the screen.
 
 use super::{IntentOutcome, Playback};
-use crate::live_change::live_commands;
+use crate::plan::live_change::live_commands;
 use crate::{ActionOrigin, Run, RunChange, TargetSides};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;

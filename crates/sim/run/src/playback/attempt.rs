@@ -4,8 +4,8 @@
 //! tries another answer or opens another step.
 
 use super::Playback;
-use crate::attempt_result::{self, AttemptResult};
-use crate::guess::{GivenAnswer, Guess};
+use crate::controls::attempt_result::{self, AttemptResult};
+use crate::controls::guess::{GivenAnswer, Guess};
 use crate::{Action, ActionOrigin, Plan};
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::{ANSWER_DELAY_US, Ask};
@@ -174,8 +174,8 @@ impl Playback {
 mod tests {
     use super::*;
     use crate::Run;
-    use crate::intent::{Intent, UndoDirection};
-    use crate::link::Link;
+    use crate::controls::intent::{Intent, UndoDirection};
+    use crate::plan::link::Link;
     use partitura_engine::observe::Metric;
     use partitura_lesson::{BUILT_IN, Scenario};
 

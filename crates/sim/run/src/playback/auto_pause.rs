@@ -1,7 +1,7 @@
 //! Pauses a run before it fills the memory. A phone closes a large tab without warning.
 
 use super::Playback;
-use crate::intent::Intent;
+use crate::controls::intent::Intent;
 use partitura_engine::base::Micros;
 
 /// The wall-clock time without an intent after which a challenge pauses.

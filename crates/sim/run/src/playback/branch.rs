@@ -2,7 +2,7 @@
 
 use super::time::SeenTimeline;
 use super::{IntentOutcome, Playback};
-use crate::history::Mark;
+use crate::derived::history::Mark;
 use crate::{Action, Plan, Run, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;

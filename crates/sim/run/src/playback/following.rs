@@ -1,9 +1,9 @@
 //! Decides whether a run is played ahead, which records its picture follows, and where it holds.
 
 use super::Playback;
-use crate::legs::{Leg, Stop};
-use crate::lookahead::Pace;
-use crate::stage::StageTab;
+use crate::controls::stage::StageTab;
+use crate::time::legs::{Leg, Stop};
+use crate::time::lookahead::Pace;
 use crate::{RecordName, Run};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Detail, PartitionRef, Speed, Target, ViewId};

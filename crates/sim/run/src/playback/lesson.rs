@@ -1,11 +1,11 @@
 //! Plays a lesson: each step waits for an answer or for its button, plays its clip, and pauses.
 
 use super::{IntentOutcome, Playback, Seek};
-use crate::forecast::{ClipLoad, Forecast};
-use crate::guess::{GivenAnswer, Guess};
-use crate::headline::Headline;
-use crate::outlook::Outlook;
-use crate::units::natural_text;
+use crate::controls::guess::{GivenAnswer, Guess};
+use crate::derived::headline::Headline;
+use crate::derived::units::natural_text;
+use crate::time::forecast::{ClipLoad, Forecast};
+use crate::time::outlook::Outlook;
 use crate::{Run, TargetSides};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Metric;

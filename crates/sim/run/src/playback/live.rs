@@ -2,7 +2,7 @@
 
 use super::{IntentOutcome, Mode, Playback};
 use crate::Run;
-use crate::intent::Intent;
+use crate::controls::intent::Intent;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::setup::write_action;
 use partitura_engine::sim::{Command, Focus, Selection};
@@ -27,7 +27,7 @@ pub struct Following {
 }
 
 impl Playback {
-    /// Creates a playback that follows the present of a run that a [`Feed`](crate::live::Feed) has opened.
+    /// Creates a playback that follows the present of a run that a [`Feed`](crate::time::live::Feed) has opened.
     pub fn following(run: Run) -> Self {
         let mut playback = Self::new(run).without_scouts();
         playback.go_to_present();

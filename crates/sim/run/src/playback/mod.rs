@@ -26,15 +26,16 @@ pub use lesson::SkippedWait;
 pub use live::Following;
 pub use mode::{DraftedStep, Editing, Mode};
 
-use crate::forecast::Forecast;
-use crate::guess::Guess;
-use crate::headline::Headline;
-use crate::intent::Intent;
-use crate::link::{Link, LinkedPage};
-use crate::outlook::Outlook;
-use crate::player::Player;
-use crate::stage::StageLink;
-use crate::{ActionOrigin, Run, Sides, TargetSides, pair};
+use crate::controls::guess::Guess;
+use crate::controls::intent::Intent;
+use crate::controls::stage::StageLink;
+use crate::derived::headline::Headline;
+use crate::plan::link::{Link, LinkedPage};
+use crate::time::forecast::Forecast;
+use crate::time::outlook::Outlook;
+use crate::time::pair;
+use crate::time::player::Player;
+use crate::{ActionOrigin, Run, Sides, TargetSides};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
 use std::rc::Rc;
@@ -80,7 +81,7 @@ pub struct Playback {
     seen: Option<Rc<time::SeenTimeline>>,
     /// The alternative futures that the user has left, the oldest first.
     branches: Vec<branch::Branch>,
-    /// The undo and redo stacks, indexed by [`UndoDirection`](crate::intent::UndoDirection). The next version is last.
+    /// The undo and redo stacks, indexed by [`UndoDirection`](crate::controls::intent::UndoDirection). The next version is last.
     versions: [Vec<undo::Version>; 2],
     /// The search that `seek` performs, if its target time is not known in advance.
     search: Option<search::Search>,

@@ -1,7 +1,7 @@
 //! Brings a lesson back to where its reader has left it: with the guesses and the attempts of an earlier visit.
 
 use super::Playback;
-use crate::guess::Guess;
+use crate::controls::guess::Guess;
 use partitura_lesson::Ask;
 
 impl Playback {
@@ -98,9 +98,9 @@ impl Playback {
 mod tests {
     use super::*;
     use crate::Run;
-    use crate::guess::GivenAnswer;
-    use crate::intent::Intent;
-    use crate::link::Link;
+    use crate::controls::guess::GivenAnswer;
+    use crate::controls::intent::Intent;
+    use crate::plan::link::Link;
     use partitura_lesson::{BUILT_IN, Scenario};
 
     fn open(link: &str, guesses: Vec<Guess>) -> Playback {

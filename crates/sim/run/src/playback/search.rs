@@ -2,7 +2,7 @@
 
 use super::{IntentOutcome, Playback, Seek};
 use crate::Run;
-use crate::landmark::Landmark;
+use crate::time::landmark::Landmark;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Condition, Metric};
 use partitura_format::{clock_ms, grouped};

@@ -1,7 +1,7 @@
 //! Starts and ends the comparison of two runs, and applies changes to one of them or to both.
 
 use super::{IntentOutcome, Playback};
-use crate::plan::SEED;
+use crate::plan::definition::SEED;
 use crate::{Plan, Run, RunChange, Side, TargetSides};
 use partitura_engine::setup::Setting;
 

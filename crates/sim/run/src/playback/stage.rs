@@ -1,8 +1,8 @@
 //! The stage: its tabs, its controls, and its steps from one milestone to the next.
 
 use super::{IntentOutcome, Playback};
-use crate::preset::READY_US;
-use crate::stage::{Effect, Fix, KeyChange, KeyLoad, MilestoneStop, StageChange, StageLink, StageTab};
+use crate::controls::preset::READY_US;
+use crate::controls::stage::{Effect, Fix, KeyChange, KeyLoad, MilestoneStop, StageChange, StageLink, StageTab};
 use crate::{ActionOrigin, Plan, Sides};
 use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::sim::Selection;

@@ -1,11 +1,11 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
 use super::{IntentOutcome, Playback};
-use crate::guess::GivenAnswer;
-use crate::intent::{Intent, UndoDirection};
-use crate::keyframes::Keyframes;
-use crate::landmark::Landmark;
-use crate::link::{Link, LinkedPage};
+use crate::controls::guess::GivenAnswer;
+use crate::controls::intent::{Intent, UndoDirection};
+use crate::plan::link::{Link, LinkedPage};
+use crate::time::keyframes::Keyframes;
+use crate::time::landmark::Landmark;
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random, SECOND};
 use partitura_engine::observe::Metric;

@@ -1,8 +1,9 @@
 //! Seeking: to a given time, or one event back or forward, and the idle-time work that speeds it up.
 
 use super::{IntentOutcome, Playback, Seek};
-use crate::history::History;
-use crate::{Run, Side, Sides, span};
+use crate::derived::history::History;
+use crate::time::span;
+use crate::{Run, Side, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::rc::Rc;

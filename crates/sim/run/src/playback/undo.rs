@@ -5,8 +5,8 @@ use super::branch::Branch;
 use super::control::CountedUse;
 use super::stage::StageState;
 use super::{IntentOutcome, Playback};
-use crate::guess::Guess;
-use crate::intent::{Intent, UndoDirection};
+use crate::controls::guess::Guess;
+use crate::controls::intent::{Intent, UndoDirection};
 use crate::{Plan, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -203,7 +203,7 @@ impl Playback {
         let description = match intent {
             Intent::Act(command) => return Some(self.run().text_for(command)),
             Intent::Set(setting, _) => return Some(format!("the change of {setting}")),
-            Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::SEED)),
+            Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::definition::SEED)),
             Intent::Alike(name, _) => return Some(format!("the change of {name}")),
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
             Intent::Edit(_, what) => return Some(what.clone()),

@@ -2,7 +2,7 @@
 //! comes after it.
 
 use super::Playback;
-use crate::guess::{GivenAnswer, Guess};
+use crate::controls::guess::{GivenAnswer, Guess};
 use partitura_lesson::{Situation, Step};
 
 impl Playback {
@@ -68,7 +68,7 @@ impl Playback {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::intent::Intent;
+    use crate::controls::intent::Intent;
     use crate::{Plan, Run};
     use partitura_lesson::Scenario;
     use std::rc::Rc;

@@ -7,7 +7,7 @@ pub use playback::{ConsoleEffects, LinkWriter, PlaybackConsole};
 use crate::Run as TerminalRun;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
-use partitura_run::link::{Link, Origin};
+use partitura_run::plan::link::{Link, Origin};
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 

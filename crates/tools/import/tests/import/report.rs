@@ -2,7 +2,7 @@
 
 use crate::{cluster, describe, report};
 use partitura_import::{Report, Statement};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 
 fn lines(statements: &[Statement]) -> Vec<String> {
     let line = |statement: &Statement| format!("{} {}", statement.text, statement.partitions).trim().to_owned();

@@ -6,8 +6,8 @@ use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartiti
 use kafka_protocol::messages::{self as m, JoinGroupResponse};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::command::Region;
-use partitura_run::projections::Projections;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::Projections;
+use partitura_run::derived::projections::system::Party;
 
 /// A cluster with five records, and what the picture knows of it.
 struct Watched {

@@ -5,7 +5,7 @@ use partitura_engine::apps::workload::Burst;
 use partitura_format::{bytes_rounded, round_to_digits};
 use partitura_lesson::practice::QuestionSubject;
 use partitura_lesson::{BUILT_IN, Scenario};
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 
 use crate::{BrokerResource, ClusterSize, InputSection, PartitionNeed, PlayableRun, SizingInput, SizingInputs};
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 

@@ -4,7 +4,7 @@ use super::*;
 use partitura_engine::base::{GroupIndex, TopicIndex};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting};
 use partitura_lesson::BUILT_IN;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 use partitura_run::{Plan, Run};
 use proptest::prelude::*;
 use proptest::sample::Index;

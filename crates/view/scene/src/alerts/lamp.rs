@@ -4,7 +4,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Alert, AlertMetric, Focus};
 use partitura_format::grouped;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::symptom::Severity;
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_format::{counted, shortened};
-use partitura_run::plan::SEED;
+use partitura_run::plan::definition::SEED;
 use partitura_run::{Run, Sides};
 use tiny_sort::stable::sort_by_key;
 

@@ -4,7 +4,7 @@ use super::moved::{Moved, moved};
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{Better, Metric, Readings, Unit};
 use partitura_format::{capitalised, grouped};
-use partitura_run::units::with_unit;
+use partitura_run::derived::units::with_unit;
 use partitura_run::{Run, Side};
 
 use partitura_engine::sim::Focus;

@@ -8,7 +8,7 @@ use partitura_draw::Rect;
 use partitura_draw::symbols::{ConsumerCard, ConsumerStatus, ConsumerSymbol};
 use partitura_engine::base::NodeId;
 use partitura_format::percent_rounded;
-use partitura_run::symptom::{Heat, Severity};
+use partitura_run::derived::symptom::{Heat, Severity};
 
 /// The change of a utilization that is too small to redraw a card for.
 const MIN_BUSY_CHANGE: f64 = 0.04;

@@ -3,8 +3,8 @@
 use super::sheet::Sheet;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Route, Shape, Squares, Strip, around, id_of, symbols};
 use partitura_engine::base::Micros;
-use partitura_run::lookahead::Arrival;
-use partitura_run::projections::traffic::{RecordId, RouteKey};
+use partitura_run::derived::projections::traffic::{RecordId, RouteKey};
+use partitura_run::time::lookahead::Arrival;
 use std::hash::Hash;
 use std::mem::take;
 use std::rc::Rc;

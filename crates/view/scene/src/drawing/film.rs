@@ -11,11 +11,11 @@ use partitura_engine::base::Micros;
 pub(crate) use partitura_engine::base::SECOND;
 use partitura_lesson::{BUILT_IN, STORY, Scenario, Speed, ViewId};
 use partitura_run::Side;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
 use partitura_run::playback::Playback;
-use partitura_run::preset::Preset;
-use partitura_run::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, drawing_time_us, play_steps};
+use partitura_run::time::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, drawing_time_us, play_steps};
 
 /// The actions of the stage in the order of their keys, each with the seconds that it takes to play out.
 pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {

@@ -3,9 +3,9 @@
 use super::Sheet;
 use crate::palette::record_of;
 use partitura_draw::{Point, Rect, Schedule, Tile, TileId, Timing, Travel, Verdict, around};
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::projections::milestones::MilestoneKind;
-use partitura_run::projections::traffic::{RecordId, RouteKey};
+use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::traffic::{RecordId, RouteKey};
+use partitura_run::time::legs::{Leg, Stop};
 
 /// The instance of a followed record's tile.
 const FOLLOWED: u16 = 1 << 11;

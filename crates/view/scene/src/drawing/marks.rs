@@ -6,7 +6,7 @@ use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
 use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile, Travel};
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::milestones::MilestoneKind;
 use std::mem::take;
 use tiny_sort::stable::sort_by;
 

@@ -4,7 +4,7 @@ use super::film::{Film, SECOND, STAGE_ACTIONS, lesson_steps, story_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use partitura_draw::{FrameShape, Ink, Outline, Point, RecordLook, Rect, Segment, Shape};
 use partitura_lesson::STORY;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use std::collections::BTreeMap;
 
 const SIZES: [(f64, f64); 2] = [PHONE_SIZE, PROJECTOR_SIZE];

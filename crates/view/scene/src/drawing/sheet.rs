@@ -14,7 +14,7 @@ use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, Label, Layer, Point, Rect, Shape, Squares, Tile, Tween, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;
 use std::mem::take;

@@ -3,7 +3,7 @@
 use super::Sheet;
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
-use partitura_run::stage::StageTab;
+use partitura_run::controls::stage::StageTab;
 
 /// The least width of a picture that has its controls in it, in pixels.
 const MIN_WIDTH: f64 = 860.0;

@@ -9,10 +9,10 @@ use partitura_draw::{Animation, FrameShape, Ink, Outline, Rect, Route, Shape, Ti
 use partitura_engine::base::NodeId;
 use partitura_engine::command::ProcessFault;
 use partitura_engine::sim::Command;
-use partitura_run::intent::Intent;
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::preset::Preset;
-use partitura_run::projections::milestones::{About, MilestoneKind};
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::time::legs::{Leg, Stop};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -505,7 +505,7 @@ mod sweep {
     use super::*;
     use partitura_lesson::STORY;
     use partitura_run::Run;
-    use partitura_run::projections::milestones::Milestone;
+    use partitura_run::derived::projections::milestones::Milestone;
 
     fn faults(viewing: Viewing, name: String) -> impl Iterator<Item = String> {
         let all = viewing.faults.into_iter().chain(viewing.brief);

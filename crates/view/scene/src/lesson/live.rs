@@ -6,12 +6,12 @@ use partitura_engine::observe::Metric;
 use partitura_engine::setup::Setting;
 use partitura_lesson::{Scenario, Speed};
 use partitura_run::Run;
-use partitura_run::free_mode::FREE_MODE;
-use partitura_run::headline::HeadlineTone;
-use partitura_run::intent::Intent;
-use partitura_run::link::Link;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
+use partitura_run::derived::headline::HeadlineTone;
+use partitura_run::plan::free_mode::FREE_MODE;
+use partitura_run::plan::link::Link;
 use partitura_run::playback::Playback;
-use partitura_run::preset::Preset;
 use std::rc::Rc;
 
 /// The id of the lesson that explains the picture. Previews of the site show it.

@@ -4,8 +4,8 @@ use crate::palette::Palette;
 use crate::target::Target;
 use partitura_engine::base::BrokerId;
 use partitura_lesson::Tap;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 
 /// Returns what a tap on `target` does in the open step. `None` if the step does not wait for a tap there.

@@ -2,7 +2,7 @@
 
 use super::{Menu, MenuAction, entry};
 use partitura_engine::sim::{Command, World};
-use partitura_run::why::permission_text;
+use partitura_run::derived::why::permission_text;
 
 /// Builds the menu of the permission at `index` among those that the clients need. `None` if the index is out of range.
 pub(super) fn menu(index: u16, world: &World) -> Option<Menu> {

@@ -8,7 +8,7 @@ use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_format::grouped;
 use partitura_lesson::ViewId;
-use partitura_run::symptom::is_cut_off;
+use partitura_run::derived::symptom::is_cut_off;
 
 /// Builds the menu of a broker, with the faults of its process and its network first. `None` if it is not in `view`.
 pub(super) fn broker_menu(id: BrokerId, view: &ClusterView, focus: Focus) -> Option<Menu> {

@@ -8,7 +8,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use partitura_format::clock_us;
 use partitura_run::Run;
-use partitura_run::why::{ChainLink, Labels, PermissionStatus, Why, chain, sentence, subject};
+use partitura_run::derived::why::{ChainLink, Labels, PermissionStatus, Why, chain, sentence, subject};
 use std::rc::Rc;
 
 /// An event as text.

@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::KeyId;
 use partitura_run::Run;
-use partitura_run::projections::reading::{ProcessedRecords, ReadRecord};
+use partitura_run::derived::projections::reading::{ProcessedRecords, ReadRecord};
 use std::rc::Rc;
 
 /// A processed record as text.

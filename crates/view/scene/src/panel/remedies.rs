@@ -4,7 +4,7 @@ use super::result::Trial;
 use partitura_engine::setup::Scope;
 use partitura_engine::sim::Focus;
 use partitura_run::Run;
-use partitura_run::symptom::{Bottleneck, Remedy};
+use partitura_run::derived::symptom::{Bottleneck, Remedy};
 
 /// Returns a trial for each remedy for `bottleneck`. A trial may exceed the limits of a run.
 pub(super) fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
@@ -46,7 +46,7 @@ fn trial(run: &Run, focus: Focus, remedy: Remedy) -> Option<Trial> {
 #[cfg(test)]
 mod tests {
     use crate::panel::result::trials;
-    use partitura_run::link::Link;
+    use partitura_run::plan::link::Link;
     use partitura_run::{Plan, Run};
 
     fn played(plan: Plan) -> Run {

@@ -11,7 +11,7 @@ use partitura_engine::trace::LedgerColumn;
 use partitura_format::{grouped, time_down};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, Span, Text};
 use partitura_run::Run;
-use partitura_run::symptom::Bottleneck;
+use partitura_run::derived::symptom::Bottleneck;
 use partitura_run::{Action, Plan};
 use std::rc::Rc;
 

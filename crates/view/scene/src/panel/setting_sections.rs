@@ -3,7 +3,7 @@
 
 use partitura_engine::setup::{Area, PanelSection, Setting};
 use partitura_lesson::ViewId;
-use partitura_run::stage::StageTab;
+use partitura_run::controls::stage::StageTab;
 
 /// Extra content of a section.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

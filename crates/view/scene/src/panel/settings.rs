@@ -3,7 +3,7 @@
 use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting, notes_with_actions};
 use partitura_run::Run;
-use partitura_run::live_change::ChangeEffect;
+use partitura_run::plan::live_change::ChangeEffect;
 
 /// The values of a run's settings, as text for the panel *Settings*.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

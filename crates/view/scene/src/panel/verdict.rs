@@ -6,7 +6,7 @@ use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopicReport, RealRecordLocation, World};
 use partitura_engine::trace::{DeliveryOutcome, DuplicateKind};
-use partitura_run::real_client;
+use partitura_run::derived::real_client;
 
 /// The audit of real clients' records that `partitura serve` reports, at the time that the picture shows.
 #[derive(Debug, Clone, PartialEq)]

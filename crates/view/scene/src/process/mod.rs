@@ -7,7 +7,7 @@ mod look;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{ProcessState, World};
-use partitura_run::symptom::is_cut_off;
+use partitura_run::derived::symptom::is_cut_off;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
 /// gone is always reported as that.

@@ -14,9 +14,9 @@ use partitura_engine::wire::*;
 use partitura_lesson::ViewId;
 use partitura_lesson::journal::{JournalEntry, JournalHeader, JournalInput};
 use partitura_run::Side;
-use partitura_run::intent::Intent;
-use partitura_run::live::Feed;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
+use partitura_run::time::live::Feed;
 
 const CHANGELOG: &str = "count-KSTREAM-AGGREGATE-STATE-STORE-0000000002-changelog";
 const REPARTITION: &str = "count-KSTREAM-AGGREGATE-STATE-STORE-0000000002-repartition";

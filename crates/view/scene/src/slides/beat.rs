@@ -2,8 +2,8 @@
 //! shows its takeaway.
 
 use partitura_engine::base::Micros;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 
 /// The phase of the current lesson step on a slide.

@@ -4,7 +4,7 @@ use partitura_engine::observe::Metric;
 use partitura_engine::trace::DeliveryOutcome;
 use partitura_format::{capitalised, grouped};
 use partitura_run::Run;
-use partitura_run::units::with_unit;
+use partitura_run::derived::units::with_unit;
 
 /// The metrics that a teacher can show instead of the lag, each with its label on the slide.
 const OTHERS: [(&str, &Metric); 4] = [

@@ -2,8 +2,8 @@
 
 use partitura_engine::observe::Metric;
 use partitura_run::Run;
-use partitura_run::stage::{FixOutcome, KeyLoad, StageTab};
-use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+use partitura_run::controls::stage::{FixOutcome, KeyLoad, StageTab};
+use partitura_run::derived::symptom::{Symptom, SymptomArea, SymptomKind};
 
 /// A figure of the run.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -8,9 +8,9 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, ProcessState};
 use partitura_format::time_exact;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
-use partitura_run::live_change::can_change;
-use partitura_run::stage::{RecordKind, StageChange};
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::stage::{RecordKind, StageChange};
+use partitura_run::plan::live_change::can_change;
 
 /// With more partitions, a change of the replicas would take too many actions.
 const MAX_REASSIGNED: usize = 12;

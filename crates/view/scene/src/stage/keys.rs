@@ -6,10 +6,10 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::setup::Setting;
 use partitura_format::time_exact;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
-use partitura_run::live_change::can_change;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::stage::{KeyChange, KeyLoad, NamedKey, StageChange, consumer_speed};
+use partitura_run::plan::live_change::can_change;
 use partitura_run::playback::Playback;
-use partitura_run::stage::{KeyChange, KeyLoad, NamedKey, StageChange, consumer_speed};
 use std::rc::Rc;
 
 /// The most partitions, consumers and salts that the picture can show well.

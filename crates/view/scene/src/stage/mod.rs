@@ -15,9 +15,9 @@ use partitura_draw::Colour;
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::Setting;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::stage::{KeyLoad, StageChange, StageTab};
 use partitura_run::playback::Playback;
-use partitura_run::stage::{KeyLoad, StageChange, StageTab};
 use std::rc::Rc;
 
 /// Where a control stands if the picture has no slot for it.

@@ -4,10 +4,10 @@ use super::{Control, Slot, Widget, choice, count_stepper, keys, stepper, stream}
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::setup::Setting;
 use partitura_run::Run;
-use partitura_run::intent::Intent;
-use partitura_run::live_change::can_change;
-use partitura_run::preset::Preset;
-use partitura_run::stage::{RecordKind, ServiceState, StageChange};
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
+use partitura_run::controls::stage::{RecordKind, ServiceState, StageChange};
+use partitura_run::plan::live_change::can_change;
 use std::rc::Rc;
 
 /// The most retries, because each can have a topic with a row of its own.

@@ -7,10 +7,10 @@ use crate::playing::{open_link, open_step};
 use partitura_draw::{RecordLook, Shape};
 use partitura_lesson::Scenario;
 use partitura_run::Side;
-use partitura_run::free_mode::FREE_MODE;
+use partitura_run::controls::preset::Preset;
+use partitura_run::controls::stage::{KeyChange, StageLink};
+use partitura_run::plan::free_mode::FREE_MODE;
 use partitura_run::playback::IntentOutcome;
-use partitura_run::preset::Preset;
-use partitura_run::stage::{KeyChange, StageLink};
 
 const DESKTOP: (f64, f64) = (1280.0, 480.0);
 const PHONE: (f64, f64) = (390.0, 400.0);

@@ -1,5 +1,5 @@
-//! The line above the picture: the worst [symptom](partitura_run::symptom) while there is one, and else the last
-//! [event](partitura_run::headline) worth a line. In a lesson, the captions of the open step come first.
+//! The line above the picture: the worst [symptom](partitura_run::derived::symptom) while there is one, and else the last
+//! [event](partitura_run::derived::headline) worth a line. In a lesson, the captions of the open step come first.
 
 mod stage;
 
@@ -8,10 +8,10 @@ use partitura_design_board::Board;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
-use partitura_run::headline::{Headline, HeadlineTone};
+use partitura_run::derived::headline::{Headline, HeadlineTone};
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::playback::Playback;
-use partitura_run::projections::milestones::{About, MilestoneKind};
-use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Run, Side};
 
 /// How long an event with a lasting effect is still shown, outside lesson mode, if it happened before the current step.

@@ -2,8 +2,8 @@ use super::*;
 use crate::playing::{open_link, open_scenario};
 use partitura_engine::base::SECOND;
 use partitura_engine::setup::parse_action;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 
 fn arrive(playback: &mut Playback) {
     let mut frames = 0..;

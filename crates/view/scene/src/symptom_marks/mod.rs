@@ -1,11 +1,11 @@
-//! Draws [symptoms](partitura_run::symptom) as badges: a short label on the element that they concern.
+//! Draws [symptoms](partitura_run::derived::symptom) as badges: a short label on the element that they concern.
 
 use partitura_draw::Ink;
 use partitura_draw::symbols::Badge;
 use partitura_engine::base::ShortMap;
 use partitura_format::grouped;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
-use partitura_run::symptom::{Severity, Symptom, SymptomKind, Symptoms};
+use partitura_run::derived::symptom::{Severity, Symptom, SymptomKind, Symptoms};
 
 /// Red for a fault, and amber for a warning.
 pub(crate) fn severity_ink(severity: Severity) -> Ink {

@@ -2,7 +2,7 @@
 
 use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::trace::MarkKind;
-use partitura_run::history::{Bucket, History, Mark};
+use partitura_run::derived::history::{Bucket, History, Mark};
 
 /// Returns the times of the axis ticks, from 0 to `span` at a round interval. There are at most `max_ticks` ticks,
 /// where a limit below 2 counts as 2.

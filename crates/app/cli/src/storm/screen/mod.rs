@@ -22,7 +22,7 @@ use partitura_engine::sim::Selection;
 use partitura_invariants::storm::{REMOVALS_TOPIC, StormOutcome};
 use partitura_invariants::{Coverage, Storm};
 use partitura_lesson::Scenario;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;

@@ -4,7 +4,7 @@ use super::{check, finish_seek, play};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_invariants::Storm;
 use partitura_lesson::Scenario;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 use rayon::prelude::*;
 

@@ -14,7 +14,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Fact;
-use partitura_run::why::Labels;
+use partitura_run::derived::why::Labels;
 
 /// Whether the headline is true. `None` if it is about no command of the last action.
 pub(super) fn holds(text: &str, evidence: &Evidence, focus: Focus) -> Option<bool> {

@@ -5,9 +5,9 @@ use partitura_engine::base::{BrokerId, Micros, SECOND};
 use partitura_engine::observe::LagTrend;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
-use partitura_run::free_mode::LOADED_CLUSTER;
-use partitura_run::intent::Intent;
-use partitura_run::preset::Preset::{self, *};
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset::{self, *};
+use partitura_run::plan::free_mode::LOADED_CLUSTER;
 use rayon::prelude::*;
 
 /// Presses buttons in the free mode, each followed by its number of seconds.

@@ -1,7 +1,7 @@
 //! Puts the change of a control into the run, or into the plan of a replay.
 
-use crate::intent::ControlInput;
-use crate::link::ControlUse;
+use crate::controls::intent::ControlInput;
+use crate::plan::link::ControlUse;
 use crate::playback::Playback;
 use crate::{Action, ActionOrigin, Plan, Run};
 use partitura_engine::base::Micros;

@@ -8,9 +8,9 @@ mod change;
 
 use super::{IntentOutcome, Playback};
 use crate::Run;
-use crate::intent::ControlInput;
-use crate::link::ControlUse;
-use crate::projections::traffic::NamedRecord;
+use crate::controls::intent::ControlInput;
+use crate::derived::projections::traffic::NamedRecord;
+use crate::plan::link::ControlUse;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Control, ControlCounts, ControlKind, ControlOutcome};
 

@@ -1,9 +1,9 @@
 //! Controls and verdicts, and every control of every built-in lesson.
 
 use super::Playback;
-use crate::guess::GivenAnswer;
-use crate::intent::{ControlInput, Intent, UndoDirection};
-use crate::link::Link;
+use crate::controls::guess::GivenAnswer;
+use crate::controls::intent::{ControlInput, Intent, UndoDirection};
+use crate::plan::link::Link;
 use crate::playback::IntentOutcome;
 use crate::{Action, Plan, Run};
 use partitura_engine::base::SECOND;

@@ -4,8 +4,8 @@
 mod tests;
 
 use super::{IntentOutcome, Playback};
-use crate::preset::{Preset, READY_US, fault, first_leader};
-use crate::stage::{RecordKind, send};
+use crate::controls::preset::{Preset, READY_US, fault, first_leader};
+use crate::controls::stage::{RecordKind, send};
 use crate::{ActionOrigin, Plan, Run, Sides, TargetSides};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::command::ProcessFault;

@@ -1,10 +1,10 @@
 //! The buttons and settings of the free mode add up to one run.
 
 use super::*;
-use crate::free_mode::LOADED_CLUSTER;
-use crate::intent::{Intent, UndoDirection};
-use crate::link::Link;
-use crate::symptom::{SymptomKind, Symptoms};
+use crate::controls::intent::{Intent, UndoDirection};
+use crate::derived::symptom::{SymptomKind, Symptoms};
+use crate::plan::free_mode::LOADED_CLUSTER;
+use crate::plan::link::Link;
 use partitura_engine::observe::Metric;
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -4,7 +4,7 @@ use crate::{Run as TerminalRun, TerminalWindow};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_run::Plan;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::{IntentOutcome, Playback};
 
 /// A callback that returns the URL that replays a run, or a message that says why there is none.

@@ -1,7 +1,7 @@
 use super::*;
 use crate::{AfterLine, OutputKind, Prompt, Stream, examples};
 use partitura_run::Run;
-use partitura_run::link::Link;
+use partitura_run::plan::link::Link;
 
 const SERVER: &str = "--bootstrap-server $BOOTSTRAP";
 

@@ -7,8 +7,8 @@ use partitura_draw::symbols::{cross_symbol, cursor};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, Strip, around, id_of, path_along};
 use partitura_engine::base::{GroupIndex, Offset, PartitionId};
 use partitura_engine::log::Log;
-use partitura_run::legs::Stop;
-use partitura_run::projections::system::{Party, RecordFlow};
+use partitura_run::derived::projections::system::{Party, RecordFlow};
+use partitura_run::time::legs::Stop;
 use std::ops::Range;
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use partitura_draw::{
 };
 use partitura_engine::base::{KeyId, Micros, Offset, ShortMap};
 use partitura_engine::log::Log;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 use std::mem::take;
 use tiny_sort::stable::sort;
 

@@ -9,7 +9,7 @@ use partitura_draw::{RecordLook, Rect, Strip};
 use partitura_engine::base::Offset;
 use partitura_engine::log::LogEntry;
 use partitura_lesson::ViewId;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 

@@ -8,7 +8,7 @@ use partitura_draw::symbols::{self, no_entry_symbol, striped};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Strip, path_along, text_at};
 use partitura_engine::base::PartitionId;
 use partitura_format::grouped;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
 
 /// The most width of a stuck record, in pixels, and of all of them, as a share of the ribbon.
 const MAX_STUCK_PITCH: f64 = 5.0;

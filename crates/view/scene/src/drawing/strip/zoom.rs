@@ -7,7 +7,7 @@ use super::StripContent;
 use crate::drawing::Sheet;
 use partitura_draw::{Pitch, id_of};
 use partitura_engine::base::Offset;
-use partitura_run::forecast::LogLoad;
+use partitura_run::time::forecast::LogLoad;
 use std::hash::Hash;
 
 /// The highest speed at which a strip scrolls, in pixels per second on the screen.

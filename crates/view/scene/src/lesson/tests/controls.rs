@@ -4,10 +4,10 @@ use crate::playing::{go_to, open_step, scenario};
 use crate::shown::ShownRun;
 use partitura_lesson::{BUILT_IN, Control};
 use partitura_run::Side;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::ControlInput;
-use partitura_run::intent::Intent;
-use partitura_run::symptom::SymptomKind::{self, LagDrains, LagGrows, LagStays};
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::ControlInput;
+use partitura_run::controls::intent::Intent;
+use partitura_run::derived::symptom::SymptomKind::{self, LagDrains, LagGrows, LagStays};
 
 /// Words of an outcome, and the worst trends that contradict them. The first entry that matches counts.
 const CLAIMS: [(&[&str], &[SymptomKind]); 5] = [

@@ -1,8 +1,8 @@
 //! What can be said of any action: that it was executed, was refused, or changed nothing.
 
 use super::{Aftermath, Claim};
-use partitura_run::headline::HeadlineTone;
-use partitura_run::why::Labels;
+use partitura_run::derived::headline::HeadlineTone;
+use partitura_run::derived::why::Labels;
 
 pub(super) struct ActionClaim {
     /// What the user did, as the tab *Events* says it: `paused broker 1`.

@@ -2,7 +2,7 @@
 
 use super::{Aftermath, Claim};
 use partitura_engine::trace::GroupHistory;
-use partitura_run::headline::HeadlineTone::{self, Good, Plain, Warn};
+use partitura_run::derived::headline::HeadlineTone::{self, Good, Plain, Warn};
 
 pub(super) enum ConsumerClaim {
     Added {

@@ -8,8 +8,8 @@ use partitura_engine::observe::{BrokerView, ClusterView, Metric, PartitionView};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_format::grouped;
-use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
-use partitura_run::symptom::{Symptom, SymptomKind};
+use partitura_run::derived::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::derived::symptom::{Symptom, SymptomKind};
 
 /// A broker does not run.
 pub(super) struct OutageClaim {

@@ -7,8 +7,8 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_format::grouped;
-use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
-use partitura_run::symptom::{Symptom, SymptomKind};
+use partitura_run::derived::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::derived::symptom::{Symptom, SymptomKind};
 
 pub(super) enum FailureClaim {
     /// A poison pill was sent, and no consumer has got to it yet.

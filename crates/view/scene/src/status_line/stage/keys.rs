@@ -4,9 +4,9 @@ use super::{Aftermath, Claim};
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_run::busiest_key;
-use partitura_run::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
-use partitura_run::projections::last_action::{HotPartition, overloads_owner};
-use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+use partitura_run::derived::headline::HeadlineTone::{self, Bad, Good, Plain, Warn};
+use partitura_run::derived::projections::last_action::{HotPartition, overloads_owner};
+use partitura_run::derived::symptom::{Symptom, SymptomArea, SymptomKind};
 
 /// With fewer records than these, a majority can be chance.
 const MIN_RECORDS: u64 = 20;

@@ -24,9 +24,9 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::command::ProcessFault;
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::Run;
-use partitura_run::headline::HeadlineTone;
-use partitura_run::projections::last_action::LastAction;
-use partitura_run::symptom::{Symptom, SymptomKind, Symptoms};
+use partitura_run::derived::headline::HeadlineTone;
+use partitura_run::derived::projections::last_action::LastAction;
+use partitura_run::derived::symptom::{Symptom, SymptomKind, Symptoms};
 use settings::SettingClaim;
 
 /// More badges than these would push the picture aside.

@@ -10,8 +10,8 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_format::{counted, grouped, time_exact};
 use partitura_run::ActionOrigin;
-use partitura_run::headline::HeadlineTone::{self, Plain};
-use partitura_run::stage::{RecordKind, consumer_speed};
+use partitura_run::controls::stage::{RecordKind, consumer_speed};
+use partitura_run::derived::headline::HeadlineTone::{self, Plain};
 
 pub(super) struct SettingClaim(String);
 

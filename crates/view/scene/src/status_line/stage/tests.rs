@@ -4,9 +4,9 @@ use super::*;
 use crate::drawing::tests::drawing;
 use crate::playing::{go_to, open};
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
 use partitura_run::playback::Playback;
-use partitura_run::preset::Preset;
 
 /// The picture on a slide of 1280 × 720, and on a phone.
 const SIZES: [(f64, f64); 2] = [(711.0, 300.0), (390.0, 420.0)];

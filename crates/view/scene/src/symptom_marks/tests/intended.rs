@@ -9,9 +9,9 @@ use crate::timeline::scene::TimelineScene;
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
-use partitura_run::headline::HeadlineTone;
+use partitura_run::derived::headline::HeadlineTone;
+use partitura_run::derived::symptom::Severity;
 use partitura_run::playback::Playback;
-use partitura_run::symptom::Severity;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 

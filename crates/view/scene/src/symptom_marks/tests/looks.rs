@@ -11,9 +11,9 @@ use crate::views::log::scene::LogScene;
 use partitura_draw::{Ink, Shape};
 use partitura_lesson::ViewId;
 use partitura_run::Run;
-use partitura_run::chart::{ChartLanes, ChartWindow};
+use partitura_run::controls::chart::{ChartLanes, ChartWindow};
+use partitura_run::derived::symptom::Severity;
 use partitura_run::playback::Playback;
-use partitura_run::symptom::Severity;
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;

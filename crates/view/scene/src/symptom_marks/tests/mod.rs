@@ -12,8 +12,8 @@ use partitura_engine::command::ActionForm;
 use partitura_engine::setup::parse_action;
 use partitura_engine::trace::MemberActivity;
 use partitura_run::Side;
+use partitura_run::derived::symptom::SymptomKind::{self, *};
 use partitura_run::playback::Playback;
-use partitura_run::symptom::SymptomKind::{self, *};
 
 const TWO_REGIONS: &str = "more.topics=west.events;group.topics=events,west.events;mirror.topic=events;";
 

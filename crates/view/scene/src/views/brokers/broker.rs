@@ -11,7 +11,7 @@ use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
 use partitura_engine::observe::BrokerView;
 use partitura_engine::wire::KafkaVersion;
 use partitura_lesson::{Detail, IntendedSymptom};
-use partitura_run::symptom::{Severity, SymptomKind};
+use partitura_run::derived::symptom::{Severity, SymptomKind};
 
 const BADGE_GAP: f64 = 3.0;
 

@@ -8,7 +8,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, id_of, path_along, text_at};
 use partitura_engine::observe::BrokerView;
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::milestones::MilestoneKind;
 use std::rc::Rc;
 
 const WIRE_OPACITY: f64 = 0.6;

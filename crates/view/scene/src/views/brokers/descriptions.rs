@@ -13,7 +13,7 @@ use partitura_engine::observe::{
 };
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, percent_rounded, seconds_down};
-use partitura_run::symptom::Heat;
+use partitura_run::derived::symptom::Heat;
 use tiny_sort::stable::sort;
 
 /// The shortest queueing delay of a broker's writes that its description mentions.

@@ -7,7 +7,7 @@ use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::base::{BrokerId, Micros, Offset, PartitionId};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::Focus;
-use partitura_run::symptom::{Symptom, SymptomKind};
+use partitura_run::derived::symptom::{Symptom, SymptomKind};
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

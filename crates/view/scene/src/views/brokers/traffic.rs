@@ -10,9 +10,9 @@ use crate::sessions::is_cut;
 use partitura_draw::{Colour, Course, KeyMark, Route, Shape, Tile, TileId, around, id_of, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::lookahead::Arrival;
-use partitura_run::projections::traffic::Samples;
+use partitura_run::derived::projections::traffic::Samples;
+use partitura_run::time::legs::{Leg, Stop};
+use partitura_run::time::lookahead::Arrival;
 use std::rc::Rc;
 
 // The distance between the records of a batch in flight.

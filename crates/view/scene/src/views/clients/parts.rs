@@ -8,7 +8,7 @@ use partitura_draw::{Colour, Course, Ink, Point, Rect, Route, around, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_format::bytes_down;
-use partitura_run::projections::clients::Transfers;
+use partitura_run::derived::projections::clients::Transfers;
 use std::rc::Rc;
 
 /// The time on the screen that a transfer's symbol takes to travel along its band.

@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, Point, Rect, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
 use partitura_format::grouped;
-use partitura_run::projections::clients::Transfers;
+use partitura_run::derived::projections::clients::Transfers;
 use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 6.0;

@@ -10,7 +10,7 @@ use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_format::time_exact;
 use partitura_lesson::IntendedSymptom;
-use partitura_run::projections::clients::{EpochAssignment, TransactionOutcome};
+use partitura_run::derived::projections::clients::{EpochAssignment, TransactionOutcome};
 use tiny_sort::stable::sort_by_key;
 
 const MARGIN: f64 = 12.0;

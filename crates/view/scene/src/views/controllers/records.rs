@@ -8,8 +8,8 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, Metric, PartitionView};
 use partitura_format::{counted, grouped};
-use partitura_run::projections::traffic::Samples;
-use partitura_run::symptom::SymptomKind;
+use partitura_run::derived::projections::traffic::Samples;
+use partitura_run::derived::symptom::SymptomKind;
 
 /// How long an edge is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_000_000;

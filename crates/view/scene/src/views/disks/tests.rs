@@ -13,8 +13,8 @@ use partitura_draw::Rect;
 use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 
 /// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.
 fn scenes(parts: &str, seconds: u64) -> [DisksScene; 2] {

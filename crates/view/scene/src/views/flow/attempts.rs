@@ -7,7 +7,7 @@ use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{JourneyStep, JourneyStepKind};
 use partitura_format::{counted, seconds_down};
-use partitura_run::symptom::Blockage;
+use partitura_run::derived::symptom::Blockage;
 use partitura_run::{RecordName, Run};
 use std::fmt;
 

@@ -12,7 +12,7 @@ use partitura_draw::Rect;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_format::{counted, grouped, percent_rounded};
 use partitura_run::RecordName;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by;
 
 /// The minimum height of a clickable tile. Smaller tiles are too hard to hit, and too many for keyboard navigation.

@@ -12,9 +12,9 @@ use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_format::{grouped, shortened, time_up};
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::projections::milestones::MilestoneKind;
-use partitura_run::projections::traffic::{NamedRecord, Routes};
+use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::traffic::{NamedRecord, Routes};
+use partitura_run::time::legs::{Leg, Stop};
 
 const MIN_LETTERS: usize = 5;
 const MAX_LETTERS: usize = 20;

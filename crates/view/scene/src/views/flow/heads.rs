@@ -8,8 +8,8 @@ use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::SymptomMark;
 use partitura_draw::{Ink, Point, Rect, Shape};
 use partitura_lesson::ViewId;
-use partitura_run::stage::StageTab;
-use partitura_run::symptom::{Symptom, SymptomArea};
+use partitura_run::controls::stage::StageTab;
+use partitura_run::derived::symptom::{Symptom, SymptomArea};
 
 const GAP: f64 = 6.0;
 

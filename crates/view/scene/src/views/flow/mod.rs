@@ -29,10 +29,10 @@ use partitura_engine::base::TopicId;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::projections::system::Party;
-use partitura_run::projections::traffic::Traffic;
-use partitura_run::stage::{KeyLoad, StageTab};
-use partitura_run::symptom::Symptoms;
+use partitura_run::controls::stage::{KeyLoad, StageTab};
+use partitura_run::derived::projections::system::Party;
+use partitura_run::derived::projections::traffic::Traffic;
+use partitura_run::derived::symptom::Symptoms;
 use std::rc::Rc;
 
 /// With more partitions or groups than these, only the shown group is drawn.

@@ -6,7 +6,7 @@ use crate::drawing::Sheet;
 use crate::style::OwnRecord;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_run::RecordName;
-use partitura_run::projections::traffic::{NamedRecord, RecordId};
+use partitura_run::derived::projections::traffic::{NamedRecord, RecordId};
 
 /// The maximum number of recent records that are named automatically.
 const MAX_RECENT: usize = 5;

@@ -9,10 +9,10 @@ use partitura_engine::base::{Micros, NodeId, PartitionId, ShortMap};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{ActivitySpan, GroupHistory, MemberActivity, OwnershipSpan, Rebalance, SpanEnd, Style};
 use partitura_run::Run;
-use partitura_run::chart::ChartWindow;
-use partitura_run::projections::reason::RebalanceReasons;
-use partitura_run::symptom::{SymptomKind, Symptoms};
-use partitura_run::why::Labels;
+use partitura_run::controls::chart::ChartWindow;
+use partitura_run::derived::projections::reason::RebalanceReasons;
+use partitura_run::derived::symptom::{SymptomKind, Symptoms};
+use partitura_run::derived::why::Labels;
 use std::ops::Range;
 use tiny_sort::stable::{sort, sort_by_key};
 

@@ -5,8 +5,8 @@ use crate::drawing::Sheet;
 use partitura_draw::Tween;
 use partitura_engine::base::{Micros, ShortMap, ValueId};
 use partitura_engine::sim::Focus;
-use partitura_run::projections::streams::StreamOutcome;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::streams::StreamOutcome;
+use partitura_run::derived::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
 /// The time on the screen that a record takes from one stop to the next.

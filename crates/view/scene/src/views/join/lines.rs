@@ -3,7 +3,7 @@
 use super::journey::Journey;
 use partitura_engine::apps::consumer_app::StateStore;
 use partitura_engine::base::{KeyId, ShortMap};
-use partitura_run::projections::streams::StreamOutcome;
+use partitura_run::derived::projections::streams::StreamOutcome;
 
 /// The kind of a line on a task's card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,8 +2,8 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
-use partitura_run::guess::GivenAnswer;
-use partitura_run::intent::Intent;
+use partitura_run::controls::guess::GivenAnswer;
+use partitura_run::controls::intent::Intent;
 
 const LESSON: &str = "table-join";
 

@@ -4,7 +4,7 @@ use super::text;
 use partitura_draw::KeyMark;
 use partitura_format::{counted, percent_exact, ratio_rounded};
 use partitura_keys::{KeyIndex, KeyPartitions, Keys, Skew, shares};
-use partitura_run::symptom::Heat;
+use partitura_run::derived::symptom::Heat;
 
 /// The row of one partition.
 #[derive(Debug, Clone, PartialEq)]

@@ -6,7 +6,7 @@ use partitura_engine::base::ShortMap;
 use partitura_engine::base::{KeyId, Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry, RemoteSegment};
 use partitura_format::shortened;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 use std::ops::Range;
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use partitura_engine::command::ProcessFault;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::{capitalised, counted, time_up};
-use partitura_run::why::node;
+use partitura_run::derived::why::node;
 use tiny_sort::stable::sort_by_key;
 
 /// The maximum number of writers that are listed, and of partitions that a sentence names.

@@ -10,7 +10,7 @@ use partitura_engine::apps::systems::OtherBroker;
 use partitura_engine::base::{Micros, System};
 use partitura_format::{counted, grouped};
 use partitura_run::Run;
-use partitura_run::projections::other_brokers::OtherBrokerHistory;
+use partitura_run::derived::projections::other_brokers::OtherBrokerHistory;
 
 /// How long a job that did not reach the broker stays in the picture.
 const DROPPED_US: Micros = 30_000_000;

@@ -10,8 +10,8 @@ use partitura_draw::{Ink, Point, RecordLook, Rect};
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::NodeId;
 use partitura_format::{capitalised, counted};
-use partitura_run::projections::other_brokers::ProcessedMessage;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::projections::other_brokers::ProcessedMessage;
+use partitura_run::derived::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
 /// The maximum number of prefetched jobs drawn in front of a consumer.

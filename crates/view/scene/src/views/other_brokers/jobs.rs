@@ -4,7 +4,7 @@ use crate::drawing::Sheet;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, Timing, Travel, draw_tiles};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_engine::wire::WorkItem;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 
 /// The highest rate at which the eye can follow single jobs, in jobs per second on the screen.
 const MAX_FOLLOWED: f64 = 14.0;

@@ -13,8 +13,8 @@ use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_format::{counted, grouped};
-use partitura_run::projections::system::Party;
-use partitura_run::symptom::SymptomArea;
+use partitura_run::derived::projections::system::Party;
+use partitura_run::derived::symptom::SymptomArea;
 use tiny_sort::stable::sort_by_key;
 
 /// A partition with its log.

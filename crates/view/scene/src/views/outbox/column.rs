@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_format::{capitalised, ordinal};
-use partitura_run::projections::requests::ServiceRequest;
+use partitura_run::derived::projections::requests::ServiceRequest;
 
 /// A mismatch between a request's database row and its event in the topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

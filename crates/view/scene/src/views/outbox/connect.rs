@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, Point};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
 use partitura_format::grouped;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
 
 /// Draws Kafka Connect, if the run has it: its card, its ribbons to the topic, and its stored and current positions in
 /// the outbox table. `inlets` says where the ribbon to each partition runs.

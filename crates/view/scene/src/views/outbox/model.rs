@@ -7,8 +7,8 @@ use partitura_engine::apps::systems::{Connect, Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
 use partitura_engine::observe::DatabaseAgreement;
 use partitura_engine::sim::Focus;
-use partitura_run::projections::requests::{ServiceRequest, ServiceRequests};
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::requests::{ServiceRequest, ServiceRequests};
+use partitura_run::derived::projections::traffic::RecordId;
 use tiny_sort::stable::sort;
 
 /// The maximum number of requests with a missing row or event that stay in view when newer requests need the space.

@@ -8,7 +8,7 @@ use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::cross_symbol;
 use partitura_draw::{Course, Ink, Point, Rect, Shape, text_at};
 use partitura_engine::base::{ServiceWrites, System};
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
 
 #[derive(Debug, Clone, Copy)]
 enum Destination {

@@ -4,7 +4,7 @@ use crate::drawing::tests::drawing;
 use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_lesson::ViewId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 
 fn outbox(playback: &Playback) -> Drawing {

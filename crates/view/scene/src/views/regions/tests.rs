@@ -8,8 +8,8 @@ use partitura_draw::{Ink, Shape};
 use partitura_engine::command::Region;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
+use partitura_run::derived::symptom::Symptoms;
 use partitura_run::playback::Playback;
-use partitura_run::symptom::Symptoms;
 
 fn wide(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Regions, WIDE)

@@ -9,7 +9,7 @@ use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::lane;
 use partitura_draw::{Ink, Rect, Shape};
 use partitura_engine::base::System;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::symptom::Severity;
 
 /// Draws the service: its card, the schema that it writes, and the schema id in its cache.
 pub(super) fn draw_service(sheet: &mut Sheet, model: &SchemasModel, layout: &SchemasLayout) {

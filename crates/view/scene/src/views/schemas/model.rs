@@ -7,8 +7,8 @@ use partitura_engine::base::{Micros, NodeId, Offset, System};
 use partitura_engine::log::Log;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Schema;
-use partitura_run::projections::requests::ServiceRequests;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::requests::ServiceRequests;
+use partitura_run::derived::projections::traffic::RecordId;
 
 /// The maximum number of unsent records that are drawn.
 const MAX_UNSENT: usize = 6;

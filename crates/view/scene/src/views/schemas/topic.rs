@@ -7,7 +7,7 @@ use partitura_draw::symbols::no_entry_symbol;
 use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::base::System;
 use partitura_format::counted;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
 
 const MAX_STRIPS: usize = 3;
 /// The space at both ends of the strips, for the lines from and to the cards.

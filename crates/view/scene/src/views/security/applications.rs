@@ -10,7 +10,7 @@ use partitura_draw::{Ink, Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::symptom::Severity;
 
 /// The width of a record in a bar, in pixels.
 const RECORD_WIDTH: f64 = 6.0;

@@ -7,7 +7,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{cross_symbol, no_entry_symbol, tick_symbol};
 use partitura_draw::{Ink, Point, Rect, Shape};
 use partitura_format::capitalised;
-use partitura_run::why::PermissionStatus;
+use partitura_run::derived::why::PermissionStatus;
 
 /// A security check of a broker. The variants are in the order in which a client goes through them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

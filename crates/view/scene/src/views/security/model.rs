@@ -9,7 +9,7 @@ use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, Proof};
 use partitura_format::capitalised;
 use partitura_lesson::Target;
-use partitura_run::why::PermissionStatus;
+use partitura_run::derived::why::PermissionStatus;
 
 /// The producers of one topic, the consumers of one group, a consumer from the console, or other clients of one user.
 pub(super) struct Application<'w> {

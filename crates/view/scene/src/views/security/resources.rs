@@ -12,7 +12,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 use partitura_format::counted;
-use partitura_run::projections::system::{Party, RecordFlow};
+use partitura_run::derived::projections::system::{Party, RecordFlow};
 
 const MAX_STRIP_HEIGHT: f64 = 56.0;
 /// The distance between a strip and its line.

@@ -9,10 +9,10 @@ use partitura_engine::base::SECOND;
 use partitura_engine::trace::Fact;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
+use partitura_run::derived::symptom::{SymptomKind, Symptoms};
+use partitura_run::derived::why::ChainLink;
 use partitura_run::playback::Playback;
-use partitura_run::symptom::{SymptomKind, Symptoms};
-use partitura_run::why::ChainLink;
 
 const SECURED: &str =
     "empty-cluster;security.protocol=SASL_SSL;rate=4;topic=orders;sasl.username=shop;group.id=billing";

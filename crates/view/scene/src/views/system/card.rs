@@ -8,9 +8,9 @@ use partitura_draw::{Ink, Label, Point, Rect, Shape, Strip, Tile, draw_tiles, sy
 use partitura_engine::base::NodeId;
 use partitura_engine::command::Region;
 use partitura_engine::sim::Focus;
-use partitura_run::projections::system::RegionTraffic;
-use partitura_run::projections::traffic::RecordId;
-use partitura_run::symptom::Symptoms;
+use partitura_run::derived::projections::system::RegionTraffic;
+use partitura_run::derived::projections::traffic::RecordId;
+use partitura_run::derived::symptom::Symptoms;
 use std::rc::Rc;
 
 /// The largest padding on each side of a card, as a share of its width.

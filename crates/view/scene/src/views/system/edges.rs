@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_engine::apps::application::{ConsumerRole, Restore};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};
 use partitura_engine::sim::Focus;
-use partitura_run::projections::system::{Party, RecordFlow, RegionTraffic};
+use partitura_run::derived::projections::system::{Party, RecordFlow, RegionTraffic};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// An edge shows no traffic to a partition once a sent record has gone unstored for this long beyond `linger.ms`.

@@ -22,7 +22,7 @@ use partitura_engine::observe::{PartitionProgress, ShareGroupView, ShareMemberVi
 use partitura_engine::sim::{Focus, Selection};
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
 /// The backlog from which a consumer names it.

@@ -7,8 +7,8 @@ use partitura_draw::{Ink, Pitch, Point, RecordLook, Rect, Strip, around, symbols
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
 use partitura_format::grouped;
-use partitura_run::projections::traffic::RecordId;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::projections::traffic::RecordId;
+use partitura_run::derived::symptom::Severity;
 
 const MAX_STRIP_HEIGHT: f64 = 44.0;
 /// The height from which a lane has text.

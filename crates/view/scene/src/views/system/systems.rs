@@ -14,9 +14,9 @@ use partitura_engine::base::{NodeId, System};
 use partitura_engine::command::Region;
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
-use partitura_run::projections::system::Party;
-use partitura_run::projections::traffic::RecordId;
-use partitura_run::symptom::Severity;
+use partitura_run::derived::projections::system::Party;
+use partitura_run::derived::projections::traffic::RecordId;
+use partitura_run::derived::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
 /// Draws the card of `system`: a queue for a message broker, a cylinder for the database, and else its symbol.

@@ -7,7 +7,7 @@ use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_engine::base::SECOND;
 use partitura_lesson::ViewId;
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
 
 /// Producers, a topic, an application with an output topic, and a group with retries and dead letters.

@@ -17,7 +17,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped, time_down};
 use partitura_lesson::ViewId;
-use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
+use partitura_run::derived::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 

@@ -10,7 +10,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::{Point, RecordLook, Rect, around};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Offset, System, TopicId};
-use partitura_run::projections::system::{Hop, Party, Trail};
+use partitura_run::derived::projections::system::{Hop, Party, Trail};
 
 /// The maximum number of tiles of one record.
 const MAX_TILES: usize = 8;

@@ -6,8 +6,8 @@ use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::log::Timestamp;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
-use partitura_run::projections::streams::{StreamActivity, StreamOutcome, StreamRecord};
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::streams::{StreamActivity, StreamOutcome, StreamRecord};
+use partitura_run::derived::projections::traffic::RecordId;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 

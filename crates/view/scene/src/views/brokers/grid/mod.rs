@@ -29,7 +29,7 @@ use layout::{Grid, Parts};
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::ClusterView;
-use partitura_run::symptom::Symptoms;
+use partitura_run::derived::symptom::Symptoms;
 use std::rc::Rc;
 
 const BADGE_LEFT: f64 = 4.0;

@@ -14,7 +14,7 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_format::grouped;
 use partitura_lesson::ViewId;
-use partitura_run::symptom::Symptom;
+use partitura_run::derived::symptom::Symptom;
 
 // The header of the producers' column.
 const WIDTH_EMS: f64 = 8.5;

@@ -10,7 +10,7 @@ use partitura_draw::{Ink, Point, Rect, around, text_at};
 use partitura_engine::observe::PartitionView;
 use partitura_format::{counted, grouped};
 use partitura_lesson::Detail;
-use partitura_run::symptom::{Heat, Symptom, SymptomKind};
+use partitura_run::derived::symptom::{Heat, Symptom, SymptomKind};
 use tiny_sort::stable::sort;
 
 // A partition's name shrinks to fit its column.

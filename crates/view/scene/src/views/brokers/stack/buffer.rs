@@ -5,7 +5,7 @@ use crate::drawing::{LABEL_MS, Sheet};
 use partitura_draw::symbols::Stack as Squares;
 use partitura_draw::{Course, Ink, Placement, Rect, Route, Shape, around};
 use partitura_format::{compact_down, grouped};
-use partitura_run::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::milestones::MilestoneKind;
 use std::rc::Rc;
 
 /// The distance from one square to the next, in multiples of the font size.

@@ -7,7 +7,7 @@ use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Course, Point, Route, Shape, around};
 use partitura_engine::base::BrokerId;
-use partitura_run::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
 use std::rc::Rc;
 
 const TURN_RADIUS: f64 = 24.0;

@@ -11,7 +11,7 @@ use partitura_draw::symbols::{Badge, Stack as Squares};
 use partitura_draw::{Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId};
 use partitura_format::{counted, grouped};
 use partitura_lesson::Detail;
-use partitura_run::stage::StageTab;
+use partitura_run::controls::stage::StageTab;
 
 const GAP: f64 = 10.0;
 /// The most lost records that get a square.

@@ -19,8 +19,8 @@ use layout::{Layout, Shelf};
 use partitura_draw::Strip;
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::ConsumerView;
-use partitura_run::holds::Hold;
-use partitura_run::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::time::holds::Hold;
 
 /// Up to this many brokers all get a row, even those without a replica.
 pub(crate) const MAX_BROKERS: usize = 4;

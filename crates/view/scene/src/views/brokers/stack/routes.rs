@@ -9,7 +9,7 @@ use partitura_draw::{Course, Ink, PathData, Point, Rect, around, path_along};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::FlightKind;
 use partitura_lesson::Detail;
-use partitura_run::projections::traffic::NamedRecord;
+use partitura_run::derived::projections::traffic::NamedRecord;
 
 const TURN_RADIUS: f64 = 10.0;
 /// The width of the producer's ribbon, as a share of the gap in which it runs, and its limits.

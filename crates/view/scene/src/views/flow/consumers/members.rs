@@ -11,7 +11,7 @@ use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_format::seconds_down;
 use partitura_lesson::Detail;
-use partitura_run::symptom::{Severity, SymptomKind};
+use partitura_run::derived::symptom::{Severity, SymptomKind};
 
 /// Below this utilization, a consumer is not the cause of its lag.
 const NEARLY_SATURATED: f64 = 0.9;

@@ -14,7 +14,7 @@ use order::ReadRecord;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols};
 use partitura_engine::base::NodeId;
 use partitura_lesson::Detail;
-use partitura_run::projections::traffic::RouteKey;
+use partitura_run::derived::projections::traffic::RouteKey;
 use sum::Sum;
 
 /// The width of the picture from which the sum is drawn outside a lesson.

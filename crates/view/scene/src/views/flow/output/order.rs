@@ -7,7 +7,7 @@ use crate::views::flow::partitions::Row;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Course, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile};
 use partitura_format::ordinal;
-use partitura_run::projections::traffic::{Handler, HandlingOutcome, NamedRecord, RecordId};
+use partitura_run::derived::projections::traffic::{Handler, HandlingOutcome, NamedRecord, RecordId};
 use tiny_sort::stable::sort_by_key;
 
 /// The most height of an entry, in multiples of the font size.

@@ -7,7 +7,7 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_format::{counted, grouped};
 use partitura_lesson::IntendedSymptom;
-use partitura_run::projections::traffic::{Handler, Routes};
+use partitura_run::derived::projections::traffic::{Handler, Routes};
 
 /// The width of all ribbons into the total, as a share of its width.
 const RIBBONS_SHARE: f64 = 0.4;

@@ -7,8 +7,8 @@ use crate::views::flow::retries::Redrives;
 use crate::views::flow::sources::Ribbons;
 use crate::views::flow::{Flow, names};
 use partitura_draw::{Ink, Point, Rect, around};
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::symptom::Severity;
+use partitura_run::derived::symptom::Severity;
+use partitura_run::time::legs::{Leg, Stop};
 
 /// The distance between two named records that are not stored yet, as a share of their width.
 const UNSTORED_PITCH: f64 = 0.6;

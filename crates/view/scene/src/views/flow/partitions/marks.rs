@@ -12,7 +12,7 @@ use partitura_draw::{Ink, Label, PathData, Rect, Shape};
 use partitura_engine::base::Offset;
 use partitura_format::grouped;
 use partitura_lesson::{Detail, IntendedSymptom};
-use partitura_run::symptom::{Symptom, SymptomKind};
+use partitura_run::derived::symptom::{Symptom, SymptomKind};
 use std::cmp::Ordering;
 
 /// A short backlog gets a bracket once its first record has waited this long, in wall-clock time.

@@ -8,7 +8,7 @@ use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{PartitionView, SharePartitionView};
 use partitura_lesson::Detail;
-use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
+use partitura_run::derived::symptom::{Symptom, SymptomArea, SymptomKind};
 use std::ops::Range;
 
 /// A partition that has a row.

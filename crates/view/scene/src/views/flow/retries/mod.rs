@@ -19,8 +19,8 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, path_along, symbo
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Micros, RecordId};
 use partitura_engine::log::Log;
-use partitura_run::legs::Stop;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
+use partitura_run::time::legs::Stop;
 use row::SideRow;
 
 const TURN_RADIUS: f64 = 10.0;

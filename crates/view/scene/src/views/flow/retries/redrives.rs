@@ -10,8 +10,8 @@ use crate::views::flow::partitions::Row;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, path_along};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::log::Log;
-use partitura_run::legs::Stop;
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
+use partitura_run::time::legs::Stop;
 
 const TURN_RADIUS: f64 = 8.0;
 

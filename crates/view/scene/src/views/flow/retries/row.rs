@@ -10,8 +10,8 @@ use partitura_draw::{Ink, Label, Pitch, Placement, Point, Rect, Shape, Strip, ar
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{Offset, SECOND};
 use partitura_format::{counted, grouped, time_exact};
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::projections::system::Party;
+use partitura_run::derived::projections::system::Party;
+use partitura_run::time::legs::{Leg, Stop};
 
 /// The most width of the topics' names, as a share of the picture's.
 const MAX_NAMES_SHARE: f64 = 0.3;

@@ -8,7 +8,7 @@ use crate::views::flow::layout::Layout;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_format::counted;
 use partitura_lesson::Target;
-use partitura_run::projections::traffic::{Route, RouteKey, Routes};
+use partitura_run::derived::projections::traffic::{Route, RouteKey, Routes};
 use tiny_sort::stable::sort_by_key;
 
 /// The highest playback speed at which the eye can follow the sticky partitioner from row to row.

@@ -13,9 +13,9 @@ use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, hash, heads};
 use partitura_draw::{Ink, Placement, Point, Shape, around};
 use partitura_lesson::ViewId;
-use partitura_run::legs::{Leg, Stop};
-use partitura_run::projections::milestones::MilestoneKind;
-use partitura_run::projections::traffic::RouteKey;
+use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::projections::traffic::RouteKey;
+use partitura_run::time::legs::{Leg, Stop};
 
 /// Returns the radius of the disc with a remainder.
 pub(super) fn disc_radius(sheet: &Sheet) -> f64 {

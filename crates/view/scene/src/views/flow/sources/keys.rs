@@ -17,8 +17,8 @@ use partitura_draw::{
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::murmur2::murmur2;
 use partitura_format::listed;
-use partitura_run::projections::traffic::RouteKey;
-use partitura_run::stage::StageTab;
+use partitura_run::controls::stage::StageTab;
+use partitura_run::derived::projections::traffic::RouteKey;
 use tiny_sort::stable::sort;
 
 /// The space beside the name of a key, on both sides together, and the most height of its box, in multiples of the font

@@ -5,7 +5,7 @@ use crate::views::flow::Flow;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_run::projections::traffic::RouteKey;
+use partitura_run::derived::projections::traffic::RouteKey;
 
 /// Returns the distinct partitioners that the producers use.
 pub(in crate::views::flow) fn partitioners(sheet: &Sheet, flow: &Flow) -> Vec<PartitionerClass> {

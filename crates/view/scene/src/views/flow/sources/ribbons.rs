@@ -12,8 +12,8 @@ use crate::views::flow::partitions::Row;
 use crate::views::flow::{Flow, hash};
 use partitura_draw::{Course, Ink, PathData, Placement, Point, Rect, Shape, around, between, path_along};
 use partitura_engine::base::KeyId;
-use partitura_run::lookahead::Arrival;
-use partitura_run::projections::traffic::{RouteKey, Samples};
+use partitura_run::derived::projections::traffic::{RouteKey, Samples};
+use partitura_run::time::lookahead::Arrival;
 
 /// The rate that counts as full in a run that sends only single records.
 const RATE_OF_SINGLE_RECORDS: f64 = 50.0;

@@ -1,7 +1,7 @@
 //! Shows a new salt one change at a time: the key splits, its hashes appear, and its ribbons swing out.
 
 use crate::drawing::Sheet;
-use partitura_run::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::projections::milestones::{About, MilestoneKind};
 
 /// How far the picture has come in showing a salt. Outside the holds of a new one, all is done.
 #[derive(Clone, Copy)]

@@ -4,8 +4,8 @@ use super::*;
 use crate::computation::stale_metadata;
 use crate::timeline::scene::TimelineScene;
 use partitura_console::PlaybackConsole;
-use partitura_run::intent::Intent;
-use partitura_run::symptom::{SymptomKind, Symptoms};
+use partitura_run::controls::intent::Intent;
+use partitura_run::derived::symptom::{SymptomKind, Symptoms};
 
 fn headline(playback: &Playback) -> String {
     let symptoms = Symptoms::from_run(playback.run());

@@ -5,7 +5,7 @@ use crate::drawing::film::Film;
 use crate::palette::record_of;
 use partitura_draw::around;
 use partitura_lesson::{Scenario, Speed};
-use partitura_run::intent::Intent;
+use partitura_run::controls::intent::Intent;
 
 /// Plays on by `tick_us` from one picture to the next, and calls `look` with each.
 fn watch(mut playback: Playback, until_us: Micros, tick_us: Micros, mut look: impl FnMut(&Drawing)) {

@@ -264,10 +264,10 @@ fn the_quota_of_a_consumer_holds_up_no_writes() {
         "empty-cluster;rate=10;value.bytes=1000;linger.ms=500;consumer_byte_rate=500",
         15 * SECOND,
     );
-    let symptoms = partitura_run::symptom::Symptoms::from_run(playback.run());
+    let symptoms = partitura_run::derived::symptom::Symptoms::from_run(playback.run());
     assert!(
         symptoms
-            .of_kind(partitura_run::symptom::SymptomKind::Throttled)
+            .of_kind(partitura_run::derived::symptom::SymptomKind::Throttled)
             .is_some()
     );
     let traffic = &playback.run().projections().traffic;

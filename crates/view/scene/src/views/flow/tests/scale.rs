@@ -5,8 +5,8 @@ use crate::drawing::film::{Film, lesson_steps};
 use crate::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE};
 use partitura_draw::{Ink, Placement, Segment, id_of};
 use partitura_lesson::Speed;
-use partitura_run::intent::Intent;
-use partitura_run::preset::Preset;
+use partitura_run::controls::intent::Intent;
+use partitura_run::controls::preset::Preset;
 
 /// Returns the area of the solid squares of a strip, as they are painted.
 fn solid_area(picture: &Drawing, id: &str) -> f64 {
@@ -155,7 +155,7 @@ fn the_fullest_picture_keeps_its_strips_on_the_narrowest_phone() {
 mod sweep {
     use super::*;
     use partitura_lesson::{Ask, Scenario};
-    use partitura_run::guess::GivenAnswer;
+    use partitura_run::controls::guess::GivenAnswer;
 
     /// The pitch of the squares and the records in each; `None` for tiles.
     type Scale = Option<(f64, u64)>;

@@ -4,7 +4,7 @@ use super::lanes::{ChartLane, of_members, of_partitions};
 use super::scene::{ChartHistory, ExplainedRebalance};
 use partitura_engine::base::{EventId, Micros};
 use partitura_format::{clock_s, time_down};
-use partitura_run::chart::ChartLanes;
+use partitura_run::controls::chart::ChartLanes;
 
 /// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]

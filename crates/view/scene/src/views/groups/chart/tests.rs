@@ -8,8 +8,8 @@ use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberActivity, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
-use partitura_run::chart::{ChartLanes, ChartWindow};
-use partitura_run::symptom::Symptoms;
+use partitura_run::controls::chart::{ChartLanes, ChartWindow};
+use partitura_run::derived::symptom::Symptoms;
 use partitura_run::{Action, Plan};
 use std::rc::Rc;
 

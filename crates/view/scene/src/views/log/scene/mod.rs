@@ -24,7 +24,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_format::{bytes_down, counted, grouped};
 use partitura_lesson::{Detail, IntendedSymptom, IntendedSymptoms};
-use partitura_run::symptom::Symptoms;
+use partitura_run::derived::symptom::Symptoms;
 use std::rc::Rc;
 
 /// The maximum number of partitions shown. If the partitions of all topics fit, all topics are shown.

@@ -12,7 +12,7 @@ use partitura_engine::command::Region;
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_format::time_down;
-use partitura_run::projections::traffic::RecordId;
+use partitura_run::derived::projections::traffic::RecordId;
 
 const NAME: &str = "MirrorMaker";
 /// The minimum width of a channel, which is its width when records are drawn as dots.

@@ -4,8 +4,8 @@ use crate::drawing::Sheet;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{Flight, FlightKind};
-use partitura_run::projections::round_trips::RoundTrips;
-use partitura_run::projections::traffic::{RecordId, Sample};
+use partitura_run::derived::projections::round_trips::RoundTrips;
+use partitura_run::derived::projections::traffic::{RecordId, Sample};
 
 /// The maximum number of sites that are drawn, one for each corner of a triangle.
 pub(super) const MAX_SITES: usize = 3;

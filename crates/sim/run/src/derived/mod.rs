@@ -1,0 +1,12 @@
+//! What is derived from a run: its summaries, its symptoms, and the causes of its events. Nothing here changes a run.
+
+pub mod headline;
+pub mod history;
+pub mod metric_change;
+pub mod projections;
+pub mod real_client;
+pub(crate) mod record_name;
+pub mod remedy;
+pub mod symptom;
+pub mod units;
+pub mod why;
