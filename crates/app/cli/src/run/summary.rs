@@ -63,17 +63,17 @@ pub(crate) struct Topic {
     /// Whether only other groups read the topic, so that the first group's totals mean nothing.
     #[serde(skip)]
     pub(super) is_first_group_unused: bool,
-    pub(super) partitions: Vec<Partition>,
+    pub(crate) partitions: Vec<Partition>,
 
     #[serde(flatten)]
-    pub(super) outcome: Outcome,
+    pub(crate) outcome: Outcome,
     /// All metrics that a checkpoint can use, with the names from `docs/reference/scenarios.md`.
     pub(super) observables: BTreeMap<&'static str, u64>,
 }
 
 /// A partition of the topic.
 #[derive(Debug, Serialize)]
-pub(super) struct Partition {
+pub(crate) struct Partition {
     pub(super) partition: u16,
     pub(super) leader: Option<u32>,
     pub(super) records: u64,
@@ -83,7 +83,7 @@ pub(super) struct Partition {
     pub(super) high_watermark: Option<u64>,
     pub(super) consumed: u64,
     /// `None` if no broker has the log.
-    pub(super) lag: Option<u64>,
+    pub(crate) lag: Option<u64>,
     pub(super) lost: u64,
     pub(super) stored_twice: u64,
     /// Records sent to this partition that were refused.

@@ -8,7 +8,6 @@ mod idle_redeployment;
 mod many;
 mod one;
 mod screen;
-mod stage;
 
 use crate::end::Failure;
 use partitura_engine::node::Bug;

@@ -1,61 +1,20 @@
-//! `partitura storm --screen`: compares the numbers that a user sees with an independent count.
-//!
-//! The invariants of `partitura-invariants` cover what Kafka does. This check covers what the report and the page say about
-//! it. `events` and `logs` count from the trace and the brokers' logs, without the engine's metrics or the run's
-//! projections, and `compare` holds each surface against them.
+//! `partitura storm --screen`: runs the checks of `partitura-screen-checks` on a storm, and on the report of `run`.
 
-mod compare;
-mod events;
-mod lags;
-mod logs;
 #[cfg(test)]
 mod tests;
 
 use super::differences::outcome;
-use super::stage;
-use compare::Comparison;
-pub(super) use events::EventCounts;
-pub(super) use lags::{recount_waiting, removed_after_fetch};
-pub(super) use logs::{TopicBacklog, has_other_writers, read as read_backlogs};
-use partitura_engine::base::Micros;
-use partitura_engine::sim::Selection;
-use partitura_invariants::storm::{REMOVALS_TOPIC, StormOutcome};
-use partitura_invariants::{Coverage, Storm};
-use partitura_lesson::Scenario;
-use partitura_run::controls::intent::Intent;
-use partitura_run::playback::Playback;
-use partitura_run::{Plan, Run};
-use std::rc::Rc;
-
-/// How far the run advances at a time. The trace must still have all events of such a step.
-const STEP_US: Micros = 170_000;
-/// The number of steps between two comparisons. Their interval is no multiple of a usual timer.
-const STEPS_PER_COMPARISON: u64 = 9;
-/// How long a storm is watched after its faults have ended. This includes a redrive.
-const CALM_US: Micros = 16_000_000;
-
-/// The result of checking one scenario.
-struct Checked {
-    /// The run at its end.
-    playback: Playback,
-    coverage: Coverage,
-    mismatches: Vec<String>,
-}
+use crate::run::summary::Topic;
+use partitura_engine::sim::Focus;
+use partitura_invariants::Storm;
+use partitura_invariants::storm::StormOutcome;
+use partitura_screen_checks::screen::{Report, check_storm};
+use partitura_screen_checks::stage;
 
 /// Plays a storm, and reports wrong numbers as a violation of `screen-matches-logs`. Then presses random buttons on the
 /// stage, and reports a false sentence as a violation of `headline-is-true`.
 pub(super) fn play(storm: &Storm) -> StormOutcome {
-    let scenario = Scenario {
-        until_us: storm.calm_us + CALM_US,
-        ..storm.scenario(None)
-    };
-    let of_removals = check_topic_of_removals(&scenario);
-    let mut checked = check(scenario);
-    if let Some(of_removals) = of_removals {
-        checked.coverage.extend(of_removals.coverage);
-        checked.mismatches.extend(of_removals.mismatches);
-    }
-
+    let checked = check_storm(storm, report);
     let world = checked.playback.run().world();
     let problem = (!checked.mismatches.is_empty()).then(|| checked.mismatches.join("\n"));
     let mut coverage = checked.coverage;
@@ -70,62 +29,19 @@ pub(super) fn play(storm: &Storm) -> StormOutcome {
     StormOutcome { coverage, ..result }
 }
 
-/// Plays the scenario in small steps, counts its events independently, and regularly compares the counts with the
-/// numbers on the screen.
-fn check(scenario: Scenario) -> Checked {
-    check_shown(open(scenario), Comparison::compare)
-}
-
-/// Compares the lags of the topic that is compacted, cut and deleted, if the storm has one.
-fn check_topic_of_removals(scenario: &Scenario) -> Option<Checked> {
-    scenario.setup.find_topic(REMOVALS_TOPIC)?;
-    let mut playback = open(scenario.clone());
-    playback.execute(Intent::Show(Selection {
-        topic: Some(REMOVALS_TOPIC.to_owned()),
-        group: None,
-    }));
-    finish_seek(&mut playback);
-    Some(check_shown(playback, Comparison::compare_lags))
-}
-
-fn check_shown(mut playback: Playback, compare: fn(&mut Comparison, &Playback, &EventCounts)) -> Checked {
-    let steps = playback.run().scenario().until_us / STEP_US;
-    let mut events = EventCounts::default();
-    let mut comparison = Comparison::default();
-
-    for step in 1..=steps {
-        playback.execute(Intent::GoTo(step * STEP_US));
-        finish_seek(&mut playback);
-        events.catch_up(playback.run().focus());
-        if step % STEPS_PER_COMPARISON == 0 {
-            compare(&mut comparison, &playback, &events);
-        }
-    }
-    Checked {
-        playback,
-        coverage: comparison.coverage,
-        mismatches: comparison.mismatches,
-    }
-}
-
-/// Opens the scenario as the page does, and shows the first group that has retry topics or a DLQ, if there is one.
-fn open(scenario: Scenario) -> Playback {
-    let groups = &scenario.setup.groups;
-    let group = groups.iter().find(|group| group.application.forwards_records());
-    let selection = Selection {
-        topic: None,
-        group: group.map(|group| group.name().to_owned()),
-    };
-
-    let run = Run::open(Plan::new(Rc::new(scenario))).expect("invariant storm-is-within-the-settings");
-    let mut playback = Playback::at(run, None, Some(0)).without_scouts();
-    playback.execute(Intent::Show(selection));
-    finish_seek(&mut playback);
-    playback
-}
-
-fn finish_seek(playback: &mut Playback) {
-    while playback.seek().is_some() {
-        playback.frame(0, || true);
+fn report(focus: Focus) -> Report {
+    let Topic {
+        partitions, outcome, ..
+    } = Topic::of(focus);
+    Report {
+        lags: partitions.iter().map(|partition| partition.lag).collect(),
+        dead_letters: outcome.outcomes.dead_letters,
+        skipped: outcome.skipped,
+        has_overdue_retries: !outcome.overdue_retries.is_empty(),
+        groups: outcome
+            .groups
+            .into_iter()
+            .map(|group| (group.group, group.balance))
+            .collect(),
     }
 }

@@ -1,11 +1,12 @@
 //! Runs the check on a sample of storms, and on the cases that once showed wrong numbers.
 
-use super::{check, finish_seek, play};
+use super::{play, report};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_invariants::Storm;
 use partitura_lesson::Scenario;
 use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;
+use partitura_screen_checks::screen::{check, finish_seek, open};
 use rayon::prelude::*;
 
 /// For more: `partitura storm --screen --seeds 0..2000`.
@@ -25,14 +26,14 @@ fn a_failed_record_that_its_consumer_has_dropped_blocks_nothing() {
         include_str!("../../../tests/cases/workers-give-back-a-failing-record.toml"),
         include_str!("../../../tests/cases/failure-in-a-revoked-partition.toml"),
     ] {
-        assert_eq!(check(Scenario::parse(case).unwrap()).mismatches, [""; 0]);
+        assert_eq!(check(Scenario::parse(case).unwrap(), report).mismatches, [""; 0]);
     }
 }
 
 #[test]
 fn the_views_draw_a_blocking_record_only_while_its_consumer_has_it() {
     let case = include_str!("../../../tests/cases/failure-in-a-revoked-partition.toml");
-    let mut playback = super::open(Scenario::parse(case).unwrap());
+    let mut playback = open(Scenario::parse(case).unwrap());
     for (at_us, blocks) in [(4_300_000, true), (5_000_000, false)] {
         playback.execute(Intent::GoTo(at_us));
         finish_seek(&mut playback);
@@ -69,7 +70,7 @@ fn assert_matches(case: &str, name: &str) -> Playback {
     let path = format!("{}/tests/cases/{case}.toml", env!("CARGO_MANIFEST_DIR"));
     let scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
     let end_us = scenario.until_us;
-    let mut checked = check(scenario);
+    let mut checked = check(scenario, report);
     assert_eq!(checked.mismatches, [""; 0]);
     assert!(checked.coverage[name].applied > 0, "{name}");
 

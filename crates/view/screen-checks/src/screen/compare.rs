@@ -2,7 +2,7 @@
 
 use super::events::{EventCounts, FailingRecord};
 use super::logs::{self, TopicBacklog};
-use crate::run::outcome::Outcome;
+use super::report::Report;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::base::{Micros, RecordId};
 use partitura_engine::observe::Metric;
@@ -128,7 +128,7 @@ impl Moment<'_> {
 
 impl Comparison {
     /// Checks all that the page shows against `events` and the logs, unless a leader or a coordinator is missing.
-    pub(super) fn compare(&mut self, playback: &Playback, events: &EventCounts) {
+    pub(super) fn compare(&mut self, playback: &Playback, report: &Report, events: &EventCounts) {
         // No lesson step highlights anything in the snapshot.
         let may_point = false;
         // The snapshot is taken even if nothing can be compared now: the page draws at any moment, and what it has
@@ -136,7 +136,7 @@ impl Comparison {
         let shown = ShownRun::from_playback(playback, Side::Left, may_point, &ShownRun::default());
         let focus = playback.run().focus();
         self.now_us = focus.now();
-        self.lags(playback, &shown, events);
+        self.lags(playback, &shown, report, events);
         let Some(backlogs) = logs::read(focus, events) else {
             return;
         };
@@ -148,7 +148,7 @@ impl Comparison {
             events,
             backlogs,
         };
-        self.report(&moment);
+        self.report(report, &moment);
         self.result(&moment);
         self.flow(&moment);
         self.dead_letters(&moment);
@@ -157,10 +157,10 @@ impl Comparison {
     }
 
     /// Compares only the lags.
-    pub(super) fn compare_lags(&mut self, playback: &Playback, events: &EventCounts) {
+    pub(super) fn compare_lags(&mut self, playback: &Playback, report: &Report, events: &EventCounts) {
         let shown = ShownRun::from_playback(playback, Side::Left, false, &ShownRun::default());
         self.now_us = playback.run().now();
-        self.lags(playback, &shown, events);
+        self.lags(playback, &shown, report, events);
     }
 
     /// Counts how often a circumstance was met, to show that the storms reach it.
@@ -183,29 +183,28 @@ impl Comparison {
     }
 
     /// Checks the report of `partitura run`.
-    fn report(&mut self, moment: &Moment) {
+    fn report(&mut self, report: &Report, moment: &Moment) {
         let Moment { focus, events, .. } = moment;
-        let outcome = Outcome::of(*focus);
         // The counts are those of the shown group, so they equal the totals only if it is the only one.
-        if let [_] = outcome.groups[..] {
+        if let [_] = report.groups[..] {
             self.equal(
                 "report: in the DLQ",
-                outcome.outcomes.dead_letters,
+                report.dead_letters,
                 moment.waiting(ConsumerRole::DeadLetter),
             );
-            self.equal("report: skipped", outcome.skipped, events.skipped.len() as u64);
+            self.equal("report: skipped", report.skipped, events.skipped.len() as u64);
         }
 
         if moment.has_overdue_retries() {
             self.equal(
                 "report: warnings of overdue retries",
-                (!outcome.overdue_retries.is_empty()).into(),
+                report.has_overdue_retries.into(),
                 1,
             );
         }
 
-        let group = outcome.groups.iter().find(|group| group.group == focus.group().name());
-        let Some(balance) = group.and_then(|group| group.balance) else {
+        let group = report.groups.iter().find(|(name, _)| name == focus.group().name());
+        let Some(balance) = group.and_then(|(_, balance)| *balance) else {
             return;
         };
         // With two regions, this region's events lack a part of what the group has processed.

@@ -1,7 +1,7 @@
 //! The facts that sentences are checked against. They come from the trace, the logs and the metadata.
 
 use super::counters::Tally;
-use crate::storm::screen::{EventCounts, removed_after_fetch};
+use crate::screen::{EventCounts, removed_after_fetch};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
 use partitura_engine::log::FailureWhy;

@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What has happened in the main topic, a retry topic or the DLQ.
 #[derive(Debug, Clone, Copy, Default)]
-pub(in crate::storm) struct TopicCounts {
-    pub(in crate::storm) processed: u64,
+pub(crate) struct TopicCounts {
+    pub(crate) processed: u64,
     /// Acknowledged writes to the topic.
-    pub(in crate::storm) written: u64,
+    pub(crate) written: u64,
 }
 
 /// A write to a retry topic or the DLQ, or a redrive, without a result yet.
@@ -25,45 +25,45 @@ struct Write {
 
 /// A record whose last attempt has failed, and that its consumer has not given up.
 #[derive(Debug, Clone)]
-pub(in crate::storm) struct FailingRecord {
+pub(crate) struct FailingRecord {
     node: NodeId,
-    pub(in crate::storm) id: RecordId,
-    pub(in crate::storm) partition: PartitionId,
-    pub(in crate::storm) offset: Offset,
-    pub(in crate::storm) since_us: Micros,
+    pub(crate) id: RecordId,
+    pub(crate) partition: PartitionId,
+    pub(crate) offset: Offset,
+    pub(crate) since_us: Micros,
 }
 
 /// The events of the shown group, added up.
 #[derive(Debug, Clone, Default)]
-pub(in crate::storm) struct EventCounts {
+pub(crate) struct EventCounts {
     seen: EventId,
     topics: BTreeMap<ConsumerRole, TopicCounts>,
     writes: Vec<Write>,
-    pub(in crate::storm) processed: BTreeSet<RecordId>,
-    pub(in crate::storm) skipped: BTreeSet<RecordId>,
+    pub(crate) processed: BTreeSet<RecordId>,
+    pub(crate) skipped: BTreeSet<RecordId>,
     /// The records that the group has handed to another topic, and may commit.
-    pub(in crate::storm) forwarded: BTreeSet<RecordId>,
-    pub(in crate::storm) redriven: u64,
+    pub(crate) forwarded: BTreeSet<RecordId>,
+    pub(crate) redriven: u64,
     /// The time and the partition of each failed attempt of a record.
-    pub(in crate::storm) failed_attempts: BTreeMap<RecordId, Vec<(Micros, PartitionId)>>,
-    pub(in crate::storm) failing: Vec<FailingRecord>,
+    pub(crate) failed_attempts: BTreeMap<RecordId, Vec<(Micros, PartitionId)>>,
+    pub(crate) failing: Vec<FailingRecord>,
     /// The partitions that each consumer has given up or lost, and has not got back.
     revoked: BTreeSet<(NodeId, PartitionId)>,
     /// The offset of each partition's last reset. Without a commit, the group never goes back before it.
-    pub(in crate::storm) resets: BTreeMap<PartitionId, Offset>,
+    pub(crate) resets: BTreeMap<PartitionId, Offset>,
 }
 
 impl EventCounts {
-    pub(in crate::storm) fn topic(&self, role: ConsumerRole) -> TopicCounts {
+    pub(crate) fn topic(&self, role: ConsumerRole) -> TopicCounts {
         self.topics.get(&role).copied().unwrap_or_default()
     }
 
-    pub(in crate::storm) fn has_writes_in_flight(&self) -> bool {
+    pub(crate) fn has_writes_in_flight(&self) -> bool {
         !self.writes.is_empty()
     }
 
     /// Adds the events since the last call.
-    pub(in crate::storm) fn catch_up(&mut self, focus: Focus) {
+    pub(crate) fn catch_up(&mut self, focus: Focus) {
         for event in focus.trace().since(self.seen) {
             assert_eq!(event.id, self.seen + 1, "invariant trace-is-complete");
             self.seen = event.id;

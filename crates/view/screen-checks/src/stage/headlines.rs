@@ -3,7 +3,7 @@
 use super::evidence::{Evidence, broker_called, has_majority, leader, partitions};
 use super::sentence::split_numbers;
 use super::settings;
-use crate::storm::screen::read_backlogs;
+use crate::screen::read_backlogs;
 use partitura_engine::apps::application::{ConsumerRole, FailurePolicy};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};

@@ -1,7 +1,7 @@
 //! Recounts the counters of all tabs, from the trace and the logs.
 
 use super::evidence::{Evidence, partitions};
-use crate::storm::screen::{TopicBacklog, has_other_writers, recount_waiting};
+use crate::screen::{TopicBacklog, has_other_writers, recount_waiting};
 use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{KeyId, NodeId, PartitionId, RecordId};
 use partitura_engine::sim::Focus;

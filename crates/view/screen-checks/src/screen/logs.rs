@@ -9,18 +9,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The unfinished records of the main topic, a retry topic or the DLQ.
 #[derive(Debug, Default)]
-pub(in crate::storm) struct TopicBacklog {
+pub(crate) struct TopicBacklog {
     /// The number of records that the group has neither handled nor committed.
-    pub(in crate::storm) waiting: u64,
+    pub(crate) waiting: u64,
     /// The records that the group would read after a crash.
-    pub(in crate::storm) uncommitted: BTreeSet<RecordId>,
+    pub(crate) uncommitted: BTreeSet<RecordId>,
     /// How long the first waiting record of a partition has been stored and due, at most.
-    pub(in crate::storm) overdue_us: Micros,
+    pub(crate) overdue_us: Micros,
 }
 
 /// Reads the group's topics. Returns `None` while a partition has no leader or a group has no coordinator, because no
 /// single log is the truth then.
-pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
+pub(crate) fn read(focus: Focus, events: &EventCounts) -> Option<BTreeMap<ConsumerRole, TopicBacklog>> {
     let roles = [ConsumerRole::Main].into_iter().chain(focus.group().side_roles());
     roles
         .map(|role| Some((role, read_topic(focus, role, events)?)))
@@ -28,7 +28,7 @@ pub(in crate::storm) fn read(focus: Focus, events: &EventCounts) -> Option<BTree
 }
 
 /// Whether a service or an application writes to the shown topic, beside its own producers.
-pub(in crate::storm) fn has_other_writers(focus: Focus) -> bool {
+pub(crate) fn has_other_writers(focus: Focus) -> bool {
     let (setup, name) = (focus.setup(), &focus.topic().name);
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
     setup.systems.service_topic == *name || written.any(|topic| topic == name)

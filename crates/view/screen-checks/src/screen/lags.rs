@@ -4,7 +4,7 @@
 use super::compare::{Comparison, flow_hotspots, number_before};
 use super::events::EventCounts;
 use super::logs::positions;
-use crate::run::summary::Topic;
+use super::report::Report;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
@@ -26,7 +26,7 @@ struct Recount {
 }
 
 /// Counts the records that wait in all partitions of the shown topic. `None` while it is not clear where the group stands.
-pub(in crate::storm) fn recount_waiting(focus: Focus, events: &EventCounts) -> Option<RangeInclusive<u64>> {
+pub(crate) fn recount_waiting(focus: Focus, events: &EventCounts) -> Option<RangeInclusive<u64>> {
     let mut partitions = focus.authoritative_image().partitions_of(focus.topic_id()?);
     partitions.try_fold(0..=0, |sum, (id, state)| {
         let waiting = Comparison::default().recount(focus, id, state, events)?.waiting;
@@ -36,7 +36,7 @@ pub(in crate::storm) fn recount_waiting(focus: Focus, events: &EventCounts) -> O
 
 impl Comparison {
     /// Compares each surface that shows a lag. A partition is left out while it is not clear where the group stands.
-    pub(super) fn lags(&mut self, playback: &Playback, shown: &ShownRun, events: &EventCounts) {
+    pub(super) fn lags(&mut self, playback: &Playback, shown: &ShownRun, report: &Report, events: &EventCounts) {
         let focus = playback.run().focus();
         let partitions = focus
             .topic_id()
@@ -44,13 +44,12 @@ impl Comparison {
             .flat_map(|topic| focus.authoritative_image().partitions_of(topic));
         let recounts = Vec::from_iter(partitions.map(|(id, state)| self.recount(focus, id, state, events)));
 
-        let report = serde_json::json!(Topic::of(focus));
         let hotspots = flow_hotspots(playback, shown);
         for (index, recount) in recounts.iter().enumerate() {
             let Some(recount) = recount else { continue };
             // The report of a mirrored topic is about its source.
             if std::ptr::eq(focus.origin().world(), focus.world()) {
-                let lag = report["partitions"][index]["lag"].as_u64().unwrap_or(u64::MAX);
+                let lag = report.lags.get(index).copied().flatten().unwrap_or(u64::MAX);
                 self.equal("lag: report", lag, recount.committed_lag);
             }
             let lane = hotspots.iter().find(|hotspot| hotspot.id == format!("lane-{index}"));
@@ -165,7 +164,7 @@ impl Comparison {
 
 /// Counts the records that a consumer of the shown group has fetched and not finished, and that `log` has removed since.
 /// It looks for each record in the log.
-pub(in crate::storm) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
+pub(crate) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
     let apps = focus.consumer_apps_of(focus.group().name());
     let owners = apps.filter(|(number, app)| {
         focus.is_alive(NodeId::Consumer(*number)) && app.consumer().owned().any(|owned| owned.partition == id)

@@ -23,7 +23,7 @@ const GAPS_US: [Micros; 6] = [0, 200_000, 1_000_000, 2_000_000, 6_000_000, 15_00
 const READY_US: Micros = 4_000_000;
 
 /// Plays the session of a seed. Returns what was checked, or the first false sentence with its link.
-pub(in crate::storm) fn play(seed: u64) -> Result<Coverage, String> {
+pub fn play(seed: u64) -> Result<Coverage, String> {
     let mut random = Random::named(seed, "stage");
     let mut of_controls = Random::named(seed, "controls");
     let mut session = open(&mut random)?;

@@ -14,7 +14,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
-pub(super) use random::play;
+pub use random::play;
 
 use super::screen::read_backlogs;
 use evidence::Evidence;
