@@ -43,6 +43,7 @@ fn the_articles_are_written_with_the_crates_of_the_tests() {
         "-ppartitura-scene",
         "-ppartitura-handbook",
         "-ppartitura-worker-jobs",
+        "-pworkspace-hack",
         "--edges=no-dev",
     ];
     assert_is_part_of(&crates(&below_the_app), &crates(&["--package", APP]), "The scene");

@@ -15,6 +15,8 @@ mod files;
 mod format;
 mod gallery;
 mod large_files;
+#[cfg(test)]
+mod layers;
 mod lint;
 #[cfg(test)]
 mod modules;

@@ -119,7 +119,7 @@ impl<'w> Affected<'w> {
         } else if let Some(package) = self.workspace.owner(path) {
             self.add_file_of_crate(path, &package.name);
         } else if !is_in(&WITHOUT_TESTS) {
-            // Each other crate depends on one of these.
+            // The tests of each other crate depend on one of these.
             self.add_crate("workspace-hack");
             self.add_crate("partitura-component");
         }
