@@ -46,7 +46,7 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     let list = read(mutants().args(["--list", "--colors=never"])).ok_or("cargo-mutants cannot list the changes.")?;
     let total = list.lines().count();
     // The sample is one shard, which takes evenly spaced mutants. A filter by name would let extra ones through: see
-    // `findings/`.
+    // `docs/findings/tooling/cargo-mutants-ignores-its-filter-for-fields.sh`.
     let shards = total.div_ceil(count).max(1);
 
     // The build comes first and by itself, so that the timeout is based on the time of the tests alone.

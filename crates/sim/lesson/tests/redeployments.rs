@@ -162,7 +162,7 @@ proptest! {
         // Those that wait for a crashed group leader expire one session later than it does.
         actions.extend([(30 * SECOND, "recover"), (40 * SECOND, "rate:0")]);
         actions.push((180 * SECOND, "redeploy-consumers:processing.ms=1"));
-        // A static leader assigns new partitions only in a rebalance (findings/static-leader-misses-new-partitions.sh).
+        // A static leader assigns new partitions only in a rebalance (docs/findings/static-leader-misses-new-partitions.sh).
         actions.push((190 * SECOND, "consumers:5"));
 
         let world = steady_traffic().actions(&actions).play(300 * SECOND);

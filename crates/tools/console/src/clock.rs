@@ -45,7 +45,7 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
         let first_of_month =
             Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
         // After its sign, the zone has hours and optionally minutes. Kafka ignores minutes that follow no colon: see
-        // `findings/reset-to-datetime-drops-zone-minutes.sh`.
+        // `docs/findings/reset-to-datetime-drops-zone-minutes.sh`.
         let mut digits = zone.get(1..).unwrap_or_default();
         if !digits.contains(':') {
             digits = digits.get(..2).unwrap_or(digits);

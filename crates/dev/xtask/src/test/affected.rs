@@ -45,7 +45,7 @@ const OF_PRODUCTION: [&str; 11] = [
 ];
 
 /// Files that only xtask's own tests read.
-const WITHOUT_TESTS: [&str; 4] = [".ci/", ".github/", "benches/", "findings/"];
+const WITHOUT_TESTS: [&str; 4] = [".ci/", ".github/", "benches/", "docs/findings/"];
 
 /// A spec that has one of these texts starts the command line.
 const USES_OF_CLI: [&str; 3] = ["target/debug/partitura", "partitura(", "./brokers.mjs"];

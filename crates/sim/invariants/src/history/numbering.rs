@@ -27,10 +27,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// - A replica does not know the batches that were compacted before it replicated the log.
 /// - A leader checks the timestamps of a batch before it looks for a duplicate. So it rejects the retry of a stored
 ///   batch that has become too old, and the later ones are sent again in a new epoch
-///   (`findings/stored-batch-is-refused-as-too-old.sh`).
+///   (`docs/findings/stored-batch-is-refused-as-too-old.sh`).
 /// - A batch that fails for good begins a new epoch, and renumbers the retry of an earlier batch that is in flight. If
 ///   that retry is stored and its response is lost, it is stored again
-///   (`findings/failed-record-duplicates-another.sh`).
+///   (`docs/findings/failed-record-duplicates-another.sh`).
 ///
 /// A rejection is excused only if one of these cases applies to the broker that rejected the batch.
 #[derive(Debug, Clone, Default)]

@@ -358,7 +358,7 @@ impl PartitionHistory {
     /// Marks the partition as lossy if the follower has kept a divergent batch, at `from` or later, that its leader's
     /// epochs cannot reveal. A replica that fetches a compacted log begins each epoch at the first batch that is left.
     /// As leader, it then reports too high an end offset for the previous epoch
-    /// (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
+    /// (`docs/findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
     pub(super) fn note_divergence(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
         // `theirs` is the follower's batch, and `ours` the committed one at its offset. The divergence stays hidden if
         // the leader says that the older epoch of `theirs` covers the batch, and compaction may have removed `ours`.

@@ -1,5 +1,5 @@
 //! Two races in which Kafka's leader does not wait for a replica that the controller may elect. Both need metadata that
-//! reaches the leader late. `findings/high-watermark-passes-a-replica-in-sync.sh` shows both on the classes of Kafka
+//! reaches the leader late. `docs/findings/high-watermark-passes-a-replica-in-sync.sh` shows both on the classes of Kafka
 //! 4.4.0.
 
 use super::snapshot::ChangedReplica;

@@ -2,7 +2,7 @@
 //!
 //! Kafka Streams requests the end offset once, and without a leader epoch
 //! (`StoreChangelogReader.endOffsetForChangelogs`). A leader responds until it learns of its successor:
-//! `findings/deposed-leader-tells-an-old-end.sh` shows that on Kafka 4.4.0.
+//! `docs/findings/deposed-leader-tells-an-old-end.sh` shows that on Kafka 4.4.0.
 
 use super::History;
 use crate::Waiver;

@@ -93,7 +93,7 @@ impl Rule {
             .or(history.loss())
             .or_else(|| context.history.transactions().coordinator_loss_of(event.node))
             // A former leader is not told to truncate records before its successor's log start offset. So it can
-            // mistake a retry for a duplicate (`findings/retention-hides-a-divergence-and-a-retry-is-a-duplicate.sh`).
+            // mistake a retry for a duplicate (`docs/findings/retention-hides-a-divergence-and-a-retry-is-a-duplicate.sh`).
             .or((!is_committed && base_offset < history.deleted_before()).then_some(Waiver::Removed));
         if !context.count_unless_waived(waiver) {
             return Ok(());

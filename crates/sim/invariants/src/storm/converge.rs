@@ -150,7 +150,7 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
 
 /// Returns the waiver, if any, under which a leader's log has no batch from `from` to its end. No fetch passes those
 /// offsets until a new record arrives. A truncation leaves such a gap if it ends where the cleaner has removed records
-/// (`findings/truncated-log-ends-without-a-batch.sh`).
+/// (`docs/findings/truncated-log-ends-without-a-batch.sh`).
 fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) -> Option<Waiver> {
     let log = &leader.log;
     let has_gap = (log.start()..log.end()).contains(&from) && log.entries_between(from, log.end()).next().is_none();
@@ -295,7 +295,7 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
         return Some(format!("{name} has no leader"));
     };
     // A second reassignment can remove a replica that the first is still adding. Kafka never completes that one:
-    // see `findings/kafka-reassigning-back-never-completes.sh`.
+    // see `docs/findings/kafka-reassigning-back-never-completes.sh`.
     let can_complete = !state.adding.iter().any(|broker| state.removing.contains(broker));
     if state.isr.len() < state.replicas.len() || state.is_reassigning() && can_complete {
         return Some(format!(

@@ -34,7 +34,7 @@ fn groups_with_unowned_partitions(world: &World) -> Vec<String> {
 ///
 /// If the storm has added partitions, each group gets one more consumer. Its leader may have computed the assignment
 /// from older metadata than it has now, because a response was lost, or because it has come back as a static member
-/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. A static leader can
+/// (`docs/findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. A static leader can
 /// likewise miss a topic that it has regained the permission to describe.
 pub(super) fn rebalance_commands(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     // Also restart each consumer whose own producer has given up after a failed authentication.

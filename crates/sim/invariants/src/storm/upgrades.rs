@@ -97,7 +97,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterat
 
 /// Returns an unclean election if eligible leader replicas may be switched on or off in this storm. A partition with an
 /// empty ISR gets its last known leader only if the feature was on when it lost that leader, and still is
-/// (`PartitionChangeBuilder`, `findings/finalizing-keeps-partition-offline.sh`). So after a switch, an administrator
+/// (`PartitionChangeBuilder`, `docs/findings/finalizing-keeps-partition-offline.sh`). So after a switch, an administrator
 /// has to force an election.
 pub(super) fn election(setup: &Setup) -> Option<Command> {
     let levels = levels_of(Feature::EligibleLeaders, setup);

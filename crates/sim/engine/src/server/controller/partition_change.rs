@@ -242,7 +242,7 @@ impl<'a> PartitionChange<'a> {
         //
         // Kafka 4.x keeps a replica in the ELR that a reassignment removes while the ISR is below the minimum. If a
         // later reassignment adds it again, it could lead with an empty log. Here it leaves the ELR
-        // (`findings/removed-replica-stays-eligible.sh`).
+        // (`docs/findings/removed-replica-stays-eligible.sh`).
         let stays = |member: &BrokerId| self.replicas.contains(member) && !self.isr.contains(member);
         self.elr
             .retain(|member| stays(member) && self.unclean_shutdown != Some(*member));
