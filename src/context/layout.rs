@@ -1,8 +1,7 @@
 //! The layout state of the page: which view, panels and menu are open. The link, the lesson and several components all
 //! change it.
 
-use partitura_engine::base::KeyEncoding;
-use partitura_engine::base::KeyId;
+use partitura_engine::base::{KeyEncoding, KeyId};
 use partitura_engine::sim::RealRecordLocation;
 use partitura_exam::ClassPage;
 use partitura_handbook::HandbookAddress;

@@ -2,8 +2,7 @@
 
 use super::PageState;
 use crate::context::RunContext;
-use partitura_engine::base::BrokerId;
-use partitura_engine::base::KeyEncoding;
+use partitura_engine::base::{BrokerId, KeyEncoding};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::controls::intent::Intent;
 use partitura_run::playback::Playback;

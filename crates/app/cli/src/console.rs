@@ -2,8 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::{decoded_stdin, fragment_of_argument, read_lesson, read_link, read_scenario, read_text};
-use partitura_console::ConsoleRun;
-use partitura_console::{Prompt, Run as _, Stream, Terminal};
+use partitura_console::{ConsoleRun, Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_lesson::{EMPTY, link_to_current};
 use rustyline::error::ReadlineError;

@@ -1,6 +1,6 @@
 //! Distinct keys with their weights, in the order of their first rows.
 
-use crate::key_encoding::escape;
+use crate::key_encoding::{decode_key, escape};
 use partitura_engine::base::KeyEncoding;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::client::producer::key_hash::{ClientHash, KeyHash};
@@ -116,7 +116,7 @@ impl Keys {
     #[must_use]
     pub fn bytes(&self, index: KeyIndex) -> Cow<'_, [u8]> {
         // The text was decoded successfully before the key was added.
-        self.encoding_of(index).bytes(self.key(index)).unwrap_or_default()
+        decode_key(self.encoding_of(index), self.key(index)).unwrap_or_default()
     }
 
     /// Returns whether the key at `index` has exactly the bytes `key`.

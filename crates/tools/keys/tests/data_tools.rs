@@ -38,7 +38,7 @@ fn import(run: &Run) -> Import {
     });
     let text = "key,partition\n".to_owned() + &rows.collect::<String>();
     let mut layout = detect(b"key,partition\nuser-1,1\nuser-2,2\n").layout;
-    layout.key_form.encoding = partitura_keys::KeyEncoding::Hex;
+    layout.key_form.encoding = partitura_engine::base::KeyEncoding::Hex;
     let mut importer = Importer::new(layout);
     importer.push(text.as_bytes());
     importer.finish()

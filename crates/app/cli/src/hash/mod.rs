@@ -6,8 +6,7 @@ mod by_java;
 use crate::encoding;
 use crate::end::Failure;
 use partitura_engine::base::KeyEncoding;
-use partitura_keys::decode_key;
-use partitura_keys::schema_id;
+use partitura_keys::{decode_key, schema_id};
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufWriter, Read as _, Write};
 

@@ -1,8 +1,7 @@
 //! The bytes that serialisers make of a key, and their partition.
 
 use partitura_engine::base::KeyEncoding;
-use partitura_keys::ClientHash;
-use partitura_keys::decode_key;
+use partitura_keys::{ClientHash, decode_key};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -44,9 +43,7 @@ fn serialised_keys_land_where_java_puts_them() {
     let mut tally = Tally::new("key-bytes");
     for row in &written.rows {
         let id = format!("{} of {}", row.written_by, row.key);
-        let bytes = KeyEncoding::Hex
-            .bytes(&row.bytes_hex)
-            .unwrap_or_else(|error| panic!("{id}: {error}"));
+        let bytes = decode_key(KeyEncoding::Hex, &row.bytes_hex).unwrap_or_else(|error| panic!("{id}: {error}"));
         for (count, expected) in &row.partitions {
             let partitions = count
                 .parse()

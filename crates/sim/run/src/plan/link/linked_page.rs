@@ -3,8 +3,7 @@
 use super::Origin;
 use crate::RecordName;
 use crate::controls::stage::StageLink;
-use partitura_engine::base::KeyEncoding;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{KeyEncoding, Micros};
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;

@@ -25,8 +25,7 @@ pub use write::action as write_action;
 
 use crate::controls::stage::StageLink;
 use crate::{Action, Plan, RecordName};
-use partitura_engine::base::KeyEncoding;
-use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::base::{BrokerIds, KeyEncoding, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::PathId;

@@ -1,8 +1,7 @@
 //! Writes a run as the text of a link.
 
 use super::{Action, Link, SUMMARY, Versus, ViewId, versus};
-use partitura_engine::base::KeyEncoding;
-use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::base::{BrokerIds, KeyEncoding, Micros};
 use partitura_engine::setup::{Setting, write_action_for};
 use partitura_engine::sim::Command;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};

@@ -2,8 +2,7 @@
 
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
-use partitura_engine::base::ShortMap;
-use partitura_engine::base::{KeyId, Offset, ProducerId};
+use partitura_engine::base::{KeyId, Offset, ProducerId, ShortMap};
 use partitura_engine::log::{Log, LogEntry, RemoteSegment};
 use partitura_format::shortened;
 use partitura_run::derived::projections::traffic::RecordId;

@@ -11,8 +11,7 @@ use crate::ActionOrigin;
 use crate::controls::stage::StageTab;
 use crate::plan::definition::with_script;
 use crate::{Action, Plan, RecordName};
-use partitura_engine::base::KeyEncoding;
-use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::base::{BrokerIds, KeyEncoding, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::{
     Limits, ScopedSetting, Setting, SettingError, Setup, check_command, check_nodes, did_you_mean, parse_action,
