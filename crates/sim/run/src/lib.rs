@@ -100,7 +100,7 @@ impl Run {
 
     /// Starts tracing the path of the next record of the shown topic. This does not affect the run, and is not stored
     /// in links.
-    pub fn follow_next_record(&mut self) {
+    pub(crate) fn follow_next_record(&mut self) {
         let topic = &self.world.focus(&self.selection).topic().name;
         self.projections.system.trails.follow_next(topic);
     }
@@ -343,7 +343,7 @@ impl Run {
     }
 
     /// Restarts the run with another seed.
-    pub fn set_seed(&mut self, seed: &str) -> Result<RunChange, String> {
+    pub(crate) fn set_seed(&mut self, seed: &str) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         plan.seed = seed
             .trim()
@@ -363,7 +363,7 @@ impl Run {
     }
 
     /// Re-enables the scenario's scripted commands that a change by the user had suppressed, and restarts the run.
-    pub fn release_script(&mut self) -> Result<RunChange, String> {
+    pub(crate) fn release_script(&mut self) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         plan.actions.retain(|action| action.command != Command::HoldScript);
         self.replace(plan)
@@ -418,7 +418,7 @@ impl Run {
     }
 
     /// The time of the next event or action; `None` at the end of the run.
-    pub fn next_at(&self) -> Option<Micros> {
+    pub(crate) fn next_at(&self) -> Option<Micros> {
         match (self.world.next_event_at(), self.next_action()) {
             (Some(event_us), Some(action_us)) => Some(event_us.min(action_us)),
             (event_us, action_us) => event_us.or(action_us),

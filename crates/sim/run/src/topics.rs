@@ -99,7 +99,7 @@ impl Run {
     }
 
     /// Changes a setting of the shown topic or group in a plan.
-    pub fn set_in(&self, plan: &mut Plan, setting: &'static Setting, value: &str) -> Result<(), String> {
+    pub(crate) fn set_in(&self, plan: &mut Plan, setting: &'static Setting, value: &str) -> Result<(), String> {
         let focus = self.focus();
         let scoped = self.scoped(setting);
         // A group that was created during the run has to be there from the start to have settings.

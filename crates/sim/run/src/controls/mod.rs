@@ -1,6 +1,6 @@
 //! What a person can do with a run, as plain values. The [`playback`](crate::playback) carries them out.
 
-pub mod attempt_result;
+pub(crate) mod attempt_result;
 pub(crate) mod busiest_key;
 pub mod chart;
 pub mod guess;

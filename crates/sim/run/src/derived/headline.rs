@@ -58,7 +58,7 @@ const MIN_LASTING_RANK: u8 = 6;
 impl Headline {
     /// Returns the headline for an event, or `None` if the event is not notable.
     #[inline(never)]
-    pub fn from_event(event: &Event, focus: Focus, topic: Option<TopicId>) -> Option<Self> {
+    pub(crate) fn from_event(event: &Event, focus: Focus, topic: Option<TopicId>) -> Option<Self> {
         if had_no_effect(event, focus) {
             return None;
         }

@@ -42,12 +42,12 @@ pub struct History {
 
 impl History {
     /// The maximum number of buckets.
-    pub const MAX_BUCKETS: usize = 1024;
+    pub(crate) const MAX_BUCKETS: usize = 1024;
     /// The width of a bucket at first.
-    pub const FIRST_WIDTH_US: Micros = 10_000;
+    pub(crate) const FIRST_WIDTH_US: Micros = 10_000;
     /// The maximum number of markers. Later ones are dropped, except that a symptom or a fault replaces a marker of a
     /// less important kind.
-    pub const MAX_MARKS: usize = 200;
+    pub(crate) const MAX_MARKS: usize = 200;
 
     /// The time between two samples of the lag.
     const LAG_INTERVAL_US: Micros = 250_000;
@@ -68,7 +68,7 @@ impl History {
     }
 
     /// Returns this history without throughput and lag.
-    pub fn only_marks(&self) -> Self {
+    pub(crate) fn only_marks(&self) -> Self {
         let marks = self.marks.clone();
         Self {
             marks,
@@ -119,7 +119,7 @@ impl History {
 
     /// Merges the markers of a slider drag into one: the marker of the user's action at `now` replaces those of the
     /// same kind of action in the previous five seconds.
-    pub fn merge_drag(&mut self, now: Micros) {
+    pub(crate) fn merge_drag(&mut self, now: Micros) {
         const SHORTLY_US: Micros = 5_000_000;
         let action_kind = |mark: &Mark| match (mark.kind, mark.event?.fact) {
             (MarkKind::You, Fact::Commanded(command)) => Some(std::mem::discriminant(&command)),

@@ -25,7 +25,7 @@ impl RecordName {
     }
 
     /// The records that the steps of a lesson point at.
-    pub fn all_of(scenario: &Scenario) -> Vec<Self> {
+    pub(crate) fn all_of(scenario: &Scenario) -> Vec<Self> {
         let pointers = scenario.steps.iter().flat_map(|step| &step.highlight);
         pointers
             .filter_map(|pointer| Self::from_target(&pointer.target))

@@ -11,7 +11,7 @@ use partitura_format::table;
 const SALT_BUCKETS: usize = 256;
 
 /// A setting with its new value.
-pub type SettingChange = (&'static Setting, String);
+pub(crate) type SettingChange = (&'static Setting, String);
 
 table! {
     /// A kind of remedy. Its row is its trade-off.

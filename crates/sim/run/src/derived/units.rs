@@ -17,7 +17,7 @@ pub fn with_unit(reading: u64, unit: Unit) -> String {
 
 /// A value of a metric in its unit, as a person says it: `1 050`, `8.6 s`, `34 %`, `broker 2`.
 #[must_use]
-pub fn natural_text(value: u64, unit: Unit) -> String {
+pub(crate) fn natural_text(value: u64, unit: Unit) -> String {
     match unit {
         Unit::Broker => format!("broker {value}"),
         Unit::Consumer => format!("consumer {value}"),

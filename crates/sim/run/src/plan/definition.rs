@@ -210,7 +210,7 @@ impl Plan {
     /// Whether the scenario has scripted commands or bursts after `now` that a change should suppress. Always `false`
     /// if they are already suppressed, or if the scenario has no lesson steps: then the script is the run that the user
     /// works on.
-    pub fn has_more_script(&self, now: Micros) -> bool {
+    pub(crate) fn has_more_script(&self, now: Micros) -> bool {
         let setup = &self.scenario.setup;
         let is_held = self.actions.iter().any(|action| action.command == Command::HoldScript);
         let bursts = setup
@@ -224,7 +224,7 @@ impl Plan {
 
     /// Suppresses the scenario's scripted commands after `now`, if the plan has any changes. Fails if the plan has too
     /// many actions.
-    pub fn hold_script(&mut self, done: usize, now: Micros) -> Result<(), String> {
+    pub(crate) fn hold_script(&mut self, done: usize, now: Micros) -> Result<(), String> {
         if self.changes() == 0 {
             // Only an earlier `HoldScript` can be left, and no change needs it any more.
             self.actions.clear();
@@ -237,7 +237,7 @@ impl Plan {
     }
 
     /// Whether both plans have the same scenario, seed and settings. Their actions may differ.
-    pub fn starts_like(&self, other: &Self) -> bool {
+    pub(crate) fn starts_like(&self, other: &Self) -> bool {
         self.seed == other.seed && self.settings == other.settings && self.scenario == other.scenario
     }
 

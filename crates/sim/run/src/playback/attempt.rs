@@ -42,7 +42,7 @@ impl Playback {
 
     /// The index of the answer that the reader must still see before the lesson goes on: the right one or, if there is
     /// none, the first that has not been tried.
-    pub fn next_attempt(&self) -> Option<usize> {
+    pub(crate) fn next_attempt(&self) -> Option<usize> {
         let ask = self.action_question()?;
         let is_open = |index: &usize| self.guess().is_none_or(|guess| !guess.has_tried(*index));
         match ask.scripted_choice() {

@@ -12,7 +12,7 @@ use partitura_engine::trace::{Event, Fact, GroupStateName};
 const NEW_METADATA: &str = "The producers refresh their metadata, and only then use the new partitions";
 
 /// A clone of the run that is played ahead in the background, to find the delayed result of a change.
-pub struct Outlook {
+pub(crate) struct Outlook {
     run: Run,
     awaited: Awaited,
     /// The time of the change.
@@ -83,7 +83,7 @@ impl Outlook {
 
     /// Starts looking ahead from `shown`, which has just executed `command`. Returns `None` if the command has no
     /// delayed result.
-    pub fn new(shown: &mut Run, command: &Command) -> Option<Self> {
+    pub(crate) fn new(shown: &mut Run, command: &Command) -> Option<Self> {
         Some(Self {
             awaited: Awaited::from_command(command, shown.focus().partition_count())?,
             run: shown.fork(),
@@ -95,14 +95,14 @@ impl Outlook {
     }
 
     /// The result, once it is known.
-    pub fn found(&self) -> Option<&Headline> {
+    pub(crate) fn found(&self) -> Option<&Headline> {
         self.found.as_ref()
     }
 
     /// Plays the clone of the run until the awaited result of the change occurs, and stores its headline in `found`.
     /// Gives up after `HORIZON_US`. Returns `true` if `may_go_on` has stopped it earlier, so that it must be called
     /// again.
-    pub fn play(&mut self, mut may_go_on: impl FnMut() -> bool) -> bool {
+    pub(crate) fn play(&mut self, mut may_go_on: impl FnMut() -> bool) -> bool {
         /// Virtual time between two looks at new events.
         const SLICE_US: Micros = 50_000;
         let end = self.since_us + Self::HORIZON_US;

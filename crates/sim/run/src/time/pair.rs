@@ -12,7 +12,7 @@ const STRIDE_US: Micros = 20_000;
 ///
 /// The left run goes first, for one time slice or one stride, whichever is shorter. The right run then follows to the
 /// same time. The division into slices does not affect the result of either run.
-pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
+pub(crate) fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
     loop {
         let stop = left.now().saturating_add(STRIDE_US).min(target);
         let is_there = left.advance_to(stop, || false);
@@ -28,7 +28,7 @@ pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl 
 
 /// Plays the next step of either run. The other run follows to the same time. Returns `false` if
 /// neither run has any events left.
-pub fn step(left: &mut Run, right: &mut Run) -> bool {
+pub(crate) fn step(left: &mut Run, right: &mut Run) -> bool {
     // The run whose next event is earlier goes first. A previous step may have left events that are due now.
     let is_right_first = match (left.next_at(), right.next_at()) {
         (Some(l), Some(r)) => r < l,

@@ -8,7 +8,7 @@ use partitura_lesson::Speed;
 /// Converts the wall-clock time between animation frames to virtual time. Holds the speed and the pause state, but no
 /// run.
 #[derive(Debug, Clone)]
-pub struct Player {
+pub(crate) struct Player {
     speed: Speed,
     playing: bool,
     last_frame_us: Option<u64>,
@@ -19,12 +19,12 @@ pub struct Player {
 impl Player {
     /// The maximum wall-clock time that counts between two frames, so that the run does not jump after its tab was
     /// hidden.
-    pub const LONGEST_FRAME_US: u64 = 100_000;
+    pub(crate) const LONGEST_FRAME_US: u64 = 100_000;
     /// The maximum virtual time per frame at full speed, so that a run without events does not jump to the end of time.
-    pub const LONGEST_LEAP_US: Micros = 10_000_000;
+    pub(crate) const LONGEST_LEAP_US: Micros = 10_000_000;
 
     /// A player that is paused.
-    pub fn new(speed: Speed) -> Self {
+    pub(crate) fn new(speed: Speed) -> Self {
         Self {
             speed,
             playing: false,
@@ -34,23 +34,23 @@ impl Player {
     }
 
     /// The playback speed: the ratio of virtual time to wall-clock time.
-    pub fn speed(&self) -> Speed {
+    pub(crate) fn speed(&self) -> Speed {
         self.speed
     }
 
     #[allow(missing_docs)] // A plain getter.
-    pub fn is_playing(&self) -> bool {
+    pub(crate) fn is_playing(&self) -> bool {
         self.playing
     }
 
     /// Sets the speed, starting with the next frame.
-    pub fn set_speed(&mut self, speed: Speed) {
+    pub(crate) fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
         self.rest = 0;
     }
 
     /// Plays or pauses. The wall-clock time of a pause is not made up for.
-    pub fn set_playing(&mut self, playing: bool) {
+    pub(crate) fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
         self.last_frame_us = None;
         self.rest = 0;
@@ -58,12 +58,13 @@ impl Player {
 
     /// Returns the virtual time that the frame at wall-clock time `wall_us` should reach, if the run is at `now`;
     /// `None` during a pause.
-    pub fn frame(&mut self, wall_us: u64, now: Micros) -> Option<Micros> {
+    #[cfg(test)]
+    fn frame(&mut self, wall_us: u64, now: Micros) -> Option<Micros> {
         self.frame_at(self.speed, wall_us, now)
     }
 
     /// The virtual time that a frame at `wall_us` should reach, at a speed for this frame only; `None` during a pause.
-    pub fn frame_at(&mut self, speed: Speed, wall_us: u64, now: Micros) -> Option<Micros> {
+    pub(crate) fn frame_at(&mut self, speed: Speed, wall_us: u64, now: Micros) -> Option<Micros> {
         if !self.playing {
             return None;
         }

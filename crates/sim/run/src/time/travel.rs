@@ -81,7 +81,7 @@ impl Run {
     }
 
     /// Whether keyframes may be missing before that moment.
-    pub fn has_to_scout(&self, until: Micros) -> bool {
+    pub(crate) fn has_to_scout(&self, until: Micros) -> bool {
         self.travel.scouted_us.max(self.now()) < until
     }
 

@@ -38,7 +38,7 @@ pub struct KeyLoad {
 
 impl KeyLoad {
     /// The most keys with a name.
-    pub const MAX_NAMED: usize = 8;
+    pub(crate) const MAX_NAMED: usize = 8;
 
     /// Reads the load of the topic of `focus`. `None` if the stage cannot change it.
     pub fn new(focus: Focus) -> Option<Self> {

@@ -322,7 +322,7 @@ fn concerns_topic(fact: &Fact, topic: Option<TopicId>) -> bool {
 
 /// The timeline mark of an event, if it has one. `yours` is `true` if the user caused the event.
 #[must_use]
-pub fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
+pub(crate) fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
     let (kind, label) = match event.fact {
         // The user's own action, which causes this command, already has a mark.
         Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,

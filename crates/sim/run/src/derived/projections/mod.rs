@@ -1,8 +1,8 @@
 //! Projections: state derived from a run's events, for the timeline, the panel and the views.
 
-pub mod captions;
+pub(crate) mod captions;
 pub mod clients;
-pub mod failed_records;
+pub(crate) mod failed_records;
 mod fetches;
 pub mod keyless;
 pub mod last_action;

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 /// The reason for a rebalance: an optional node, with the text before and after its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Reason(&'static str, Option<NodeId>, &'static str);
+pub(crate) struct Reason(&'static str, Option<NodeId>, &'static str);
 
 /// The reasons of all rebalances. They are kept because a long run forgets its oldest events.
 #[derive(Debug, Clone, Default)]

@@ -55,9 +55,9 @@ pub struct StreamActivity {
 
 impl StreamActivity {
     /// The maximum number of processed records kept for each group.
-    pub const MAX_PROCESSED: usize = 256;
+    pub(crate) const MAX_PROCESSED: usize = 256;
     /// The maximum number of late records kept for each group.
-    pub const MAX_LATE: usize = 32;
+    pub(crate) const MAX_LATE: usize = 32;
 
     /// The last records that the group has processed, of all its topics, the oldest first.
     pub fn processed(&self, group: GroupIndex) -> impl DoubleEndedIterator<Item = &StreamRecord> {

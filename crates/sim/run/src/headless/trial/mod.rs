@@ -26,7 +26,7 @@ pub struct Trial {
 }
 
 /// A reading for each moment of a trial, or a sentence that says why it cannot be played.
-pub type TrialOutcome = Result<Vec<Reading>, String>;
+pub(crate) type TrialOutcome = Result<Vec<Reading>, String>;
 
 impl Trial {
     /// Plays the run, and reads its first topic and group.

@@ -41,7 +41,7 @@ pub struct NamedRecords {
 
 impl NamedRecords {
     /// The maximum number of records kept only because they have a text value.
-    pub const WITH_TEXT: usize = 12;
+    pub(crate) const WITH_TEXT: usize = 12;
 
     /// The tracked records, oldest first.
     pub fn all(&self) -> &[NamedRecord] {
