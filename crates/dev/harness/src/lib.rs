@@ -8,7 +8,7 @@
 //! assert_eq!(metric(&world, "lost"), 0);
 //! ```
 //!
-//! Settings, actions and metrics have the names of `docs/reference/scenarios.md`. All times are `Micros`. A mistake in
+//! Settings, actions and metrics have the names of `docs/reference`. All times are `Micros`. A mistake in
 //! a test, such as an unknown name, panics.
 
 mod readers;

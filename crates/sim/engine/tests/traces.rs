@@ -6,7 +6,7 @@
 //! | above the line | |
 //! | --- | --- |
 //! | `# …` | the purpose of the trace |
-//! | `set NAME=VALUE …` | settings (see `docs/reference/scenarios.md`) |
+//! | `set NAME=VALUE …` | settings (see `docs/reference/settings.md`) |
 //! | `at SECONDS NAME=VALUE` | changes a live setting |
 //! | `at SECONDS do ACTION` | carries out an action, such as `crash:b1` or `start:c2` |
 //! | `at SECONDS send KEY TEXT` | sends one record; `-` means no key, and `x×600` means 600 times x |

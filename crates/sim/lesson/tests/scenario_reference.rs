@@ -1,4 +1,4 @@
-//! Checks that the tables in `docs/reference/scenarios.md` match the code. `UPDATE=1` rewrites them.
+//! Checks that the tables in `docs/reference` match the code. `UPDATE=1` rewrites them.
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::fs;
 
 fn metrics() -> String {
-    let mut table = "\n| Observable | Of | What it counts |\n| --- | --- | --- |\n".to_owned();
+    let mut table = "\n| Metric | Of | What it counts |\n| --- | --- | --- |\n".to_owned();
     for metric in Metric::all() {
         let of = match metric.of {
             MetricScope::Run => "run",
@@ -117,24 +117,25 @@ fn with_table(text: &str, name: &str, table: &str) -> String {
 }
 
 #[test]
-fn the_readme_lists_every_action_event_metric_setting_and_partitioner() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/reference/scenarios.md");
-    let on_file = fs::read_to_string(path).unwrap();
+fn the_reference_lists_every_action_event_metric_setting_and_partitioner() {
     let tables = [
-        ("actions", actions()),
-        ("events", events()),
-        ("observables", metrics()),
-        ("settings", settings()),
-        ("partitioners", partitioners()),
+        ("actions.md", "actions", actions()),
+        ("actions.md", "events", events()),
+        ("metrics.md", "observables", metrics()),
+        ("settings.md", "settings", settings()),
+        ("settings.md", "partitioners", partitioners()),
     ];
-    let written = tables
-        .iter()
-        .fold(on_file.clone(), |text, (name, table)| with_table(&text, name, table));
-    if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
-        return fs::write(path, &written).unwrap();
+    for (file, name, table) in tables {
+        let path = format!("{}/../../../docs/reference/{file}", env!("CARGO_MANIFEST_DIR"));
+        let on_file = fs::read_to_string(&path).unwrap();
+        let written = with_table(&on_file, name, &table);
+        if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
+            fs::write(path, &written).unwrap();
+        } else {
+            assert!(
+                on_file == written,
+                "docs/reference/{file} is not up to date: UPDATE=1 cargo test -p partitura-lesson --test all scenario_reference"
+            );
+        }
     }
-    assert!(
-        on_file == written,
-        "docs/reference/scenarios.md is not up to date: UPDATE=1 cargo test -p partitura-lesson --test all scenario_reference"
-    );
 }

@@ -67,7 +67,7 @@ pub(crate) struct Topic {
 
     #[serde(flatten)]
     pub(crate) outcome: Outcome,
-    /// All metrics that a checkpoint can use, with the names from `docs/reference/scenarios.md`.
+    /// All metrics that a checkpoint can use, with the names from `docs/reference/metrics.md`.
     pub(super) observables: BTreeMap<&'static str, u64>,
 }
 

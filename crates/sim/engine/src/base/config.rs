@@ -8,7 +8,7 @@
 /// pub linger_us: Micros = 5_000,
 /// ```
 ///
-/// The doc comment is also the help text, on the page and in `docs/reference/scenarios.md`. The attribute has the sort order in
+/// The doc comment is also the help text, on the page and in `docs/reference/settings.md`. The attribute has the sort order in
 /// lists and links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the
 /// [values](crate::setup::SettingKind). These options may follow, in this order:
 ///
