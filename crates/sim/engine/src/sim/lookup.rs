@@ -1,5 +1,6 @@
 //! Finds brokers, replicas and partitions in the world.
 
+use super::event_loop::processes::Process;
 use super::{Focus, World};
 use crate::apps::application::ConsumerRole;
 use crate::base::{BrokerId, NodeId, PartitionId, TopicId};
@@ -10,6 +11,12 @@ impl World {
     #[must_use]
     pub fn is_alive(&self, node: NodeId) -> bool {
         self.processes.is_there(node)
+    }
+
+    /// Returns whether a node's process exists. In a shutdown, it outlasts a broker whose controller is still running.
+    #[must_use]
+    pub fn is_up(&self, node: NodeId) -> bool {
+        self.processes.of(node).is_some_and(Process::is_up)
     }
 
     pub(crate) fn broker(&self, id: BrokerId) -> Option<&Broker> {

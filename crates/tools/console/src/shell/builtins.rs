@@ -229,7 +229,7 @@ struct AwaitExit {
 
 impl Job for AwaitExit {
     fn poll(&mut self, call: &mut Call) -> Outcome {
-        if !call.world().is_alive(NodeId::from(self.broker)) {
+        if !call.world().is_up(NodeId::from(self.broker)) {
             Err(Stop::Exit(0))
         } else if call.world().now() < self.deadline_us {
             Ok(())

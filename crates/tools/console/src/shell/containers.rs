@@ -175,13 +175,13 @@ fn brokers(world: &World) -> impl Iterator<Item = BrokerId> {
 }
 
 fn stopped(names: &BrokerNames, world: &World) -> Vec<String> {
-    let stopped = brokers(world).filter(|broker| !world.is_alive(NodeId::from(*broker)));
+    let stopped = brokers(world).filter(|broker| !world.is_up(NodeId::from(*broker)));
     stopped.map(|broker| names.listed(broker, false, world)).collect()
 }
 
 fn list(names: &BrokerNames, world: &World, of_pods: bool) -> Launch {
     let line = |broker| {
-        let state = match (of_pods, world.is_alive(NodeId::from(broker))) {
+        let state = match (of_pods, world.is_up(NodeId::from(broker))) {
             (true, true) => "Running",
             (true, false) => "Error",
             (false, true) => "Up",
@@ -239,7 +239,7 @@ fn control_brokers(verb: &str, mut rest: &[String], are_pods: bool, names: &Brok
         let line = match verb {
             "kill" | "rm" => format!("act crash:b{id}"),
             "unpause" => format!("act resume:b{id}"),
-            "restart" if !world.is_alive(NodeId::from(broker)) => format!("act start:b{id}"),
+            "restart" if !world.is_up(NodeId::from(broker)) => format!("act start:b{id}"),
             "restart" => format!("act stop:b{id}; sleep 10; act start:b{id}"),
             "kill-pod" => format!("act crash:b{id}; sleep 10; act start:b{id}"),
             _ => format!("act {verb}:b{id}"),

@@ -13,7 +13,6 @@ use crate::setup::{Redeployment, Scope, Setup};
 use crate::sim::apps::applications::new_application;
 use crate::sim::apps::operations::ScheduledTask;
 use crate::sim::event_loop::nodes::Node;
-use crate::sim::event_loop::processes::Process;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::start::producers_of;
 use crate::sim::{Command, World};
@@ -288,10 +287,6 @@ impl World {
             .consumers
             .iter()
             .any(|number| self.is_up(NodeId::Consumer(*number)))
-    }
-
-    fn is_up(&self, node: NodeId) -> bool {
-        self.processes.of(node).is_some_and(Process::is_up)
     }
 
     /// Whether a redeployment has stopped this node, and will start it again.
