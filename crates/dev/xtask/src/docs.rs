@@ -64,8 +64,8 @@ fn each_quoted_path_exists() {
     const EXAMPLES: [&str; 3] = ["scenarios/my-lesson.toml", "src/views/clock/mod.rs", "src/a.rs"];
     let mut missing = Vec::new();
     for (file, text) in files(&["*.md", "*.rs", "*.js", "*.mjs", "*.css", "*.html", "*.toml"]) {
-        // These files cite the source paths of other Kafka clients.
-        if file.contains("/key_hash") {
+        // These files cite the source paths of other Kafka clients, or are frozen.
+        if file.contains("/key_hash") || file.starts_with("tests/compat/older/") {
             continue;
         }
         // Inside a crate, a path may start at its folder.

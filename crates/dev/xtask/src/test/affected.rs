@@ -246,7 +246,7 @@ mod tests {
     #[test]
     fn a_view_selects_the_crates_above_it_and_the_specs_that_name_it() {
         let path = "crates/view/scene/src/views/disks/mod.rs";
-        assert_eq!(selected(path).0, ["cli", "scene", "xtask"]);
+        assert_eq!(selected(path).0, ["cli", "scene", "screen-checks", "xtask"]);
         let pattern = pattern(path);
         assert!(pattern.contains("@smoke") && pattern.contains("@view-disks") && pattern.contains(r"disks\.spec"));
         assert!(!pattern.contains(r"practice\.spec") && !pattern.contains("^(?!"));
@@ -266,7 +266,10 @@ mod tests {
         assert_eq!(selected("static/css/shell.css").0, ["xtask"]);
         assert_eq!(pattern("static/css/shell.css"), "^(?!.*@sweep)");
         assert!(pattern("static/css/log.css").contains(r"log\.spec"));
-        assert_eq!(selected("static/css/theme.css").0, ["cli", "draw", "scene", "xtask"]);
+        assert_eq!(
+            selected("static/css/theme.css").0,
+            ["cli", "draw", "scene", "screen-checks", "xtask"]
+        );
     }
 
     #[test]
