@@ -3,7 +3,10 @@
 import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessibleEverywhere, id, test, unfold, visit } from "./support.mjs";
 
-const DESCRIBE = readFileSync(new URL("../../crates/tools/import/tests/outputs/broker-down.txt", import.meta.url), "utf8");
+const DESCRIBE = readFileSync(
+  new URL("../../crates/tools/import/tests/outputs/broker-down.txt", import.meta.url),
+  "utf8",
+);
 const COMPOSE = "services:\n  kafka:\n    environment:\n      PASSWORD: not-a-real-password\n";
 
 const dialog = (page) => page.getByRole("dialog", { name: "Import a cluster" });

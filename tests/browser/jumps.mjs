@@ -80,7 +80,10 @@ export const longChallenge = {
   what: "45 minutes of a click counter that salts and merges",
   units: ["MB of wasm memory"],
   async measure(browser, url) {
-    const design = new URL("../../crates/learn/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml", import.meta.url);
+    const design = new URL(
+      "../../crates/learn/judge/tests/designs/ad-clicks/pass-salt-and-merge.toml",
+      import.meta.url,
+    );
     const board = await open(browser, `${url}#v1;scenario=empty-cluster`);
     await board.getByTestId("file").setInputFiles(fileURLToPath(design));
     await board.waitForURL(/#v1z;/);
