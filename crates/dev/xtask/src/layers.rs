@@ -32,7 +32,7 @@ fn no_crate_depends_on_a_higher_layer() {
         let above = workspace.tested().filter(is_above);
         upwards.extend(above.map(|other| format!("{} → {}", package.name, other.name)));
     }
-    // Nobody uses the program as a library, and its development build must share the crates of the tests.
+    // The program is not a library, and its development build must share the crates of the tests.
     assert_eq!(upwards, ["partitura-cli → workspace-hack"]);
 }
 

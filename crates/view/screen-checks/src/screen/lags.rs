@@ -163,7 +163,7 @@ impl Comparison {
 }
 
 /// Counts the records that a consumer of the shown group has fetched and not finished, and that `log` has removed since.
-/// It looks for each record in the log.
+/// Each record is looked up by its offset, so gaps and markers do not count.
 pub(crate) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
     let apps = focus.consumer_apps_of(focus.group().name());
     let owners = apps.filter(|(number, app)| {
