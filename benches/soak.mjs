@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 process.env.KAFKAJS_NO_PARTITIONER_WARNING = "1";
 const { Kafka, logLevel } = createRequire(new URL("../tests/browser/", import.meta.url))("kafkajs");
-const [program = "target/release/partitura", seconds = "600"] = process.argv.slice(2);
+const [program = "target/program/partitura", seconds = "600"] = process.argv.slice(2);
 /** Each has a connection to each of the three brokers. */
 const PRODUCERS = 167;
 const FAULTS = ["crash:b?", "stop:b?", "pause:b?", "lose-disk:b?", "cut:b?:b,ctrl", "cut:b?:app", "lose-answer"];
