@@ -4,7 +4,6 @@ use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_design_board::{Board, Edit, PartKind};
-use partitura_format::counted;
 use partitura_run::controls::intent::{Intent, UndoDirection};
 use yew::prelude::*;
 
@@ -21,7 +20,6 @@ const KINDS: [(PartKind, &str); 5] = [
 pub fn BoardTools() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let run = page.playback.run();
     let board = Board::from_run(page.playback.run());
     let add_button = |(kind, name): (PartKind, &str)| {
         button("ghost", format!("add-{}", kind.name()))
@@ -39,7 +37,7 @@ pub fn BoardTools() -> Html {
                 { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add_button) }
                 // The board of an interview has no timeline, which is where Undo usually is.
                 if page.is_interview() { { undo.text("Undo") } }
-                { brokers.text(counted(run.setup().brokers.into(), "broker")) }
+                { brokers.text("Brokers…") }
             </div>
         </div>
     }

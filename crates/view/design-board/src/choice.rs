@@ -88,15 +88,22 @@ impl Chooser<'_> {
 
     /// Builds a choice among durations, which are given in milliseconds.
     pub(super) fn times(&self, label: &'static str, setting: &'static Setting, millis: &[u64]) -> Choice {
-        let entry = |ms: &u64| {
-            let text = if *ms == 0 {
-                "0 s".to_owned()
-            } else {
-                time_exact(ms * 1_000)
-            };
-            (text, ms.to_string())
-        };
-        self.list(label, setting, &millis.iter().map(entry).collect::<Vec<_>>())
+        self.amounts(label, setting, millis, |ms| time_exact(ms * 1_000))
+    }
+
+    /// Builds a choice among amounts, which `text` writes with their unit. The current amount is always one of them.
+    pub(super) fn amounts(
+        &self,
+        label: &'static str,
+        setting: &'static Setting,
+        amounts: &[u64],
+        text: impl Fn(u64) -> String,
+    ) -> Choice {
+        let current = self.value(setting).parse().ok();
+        let other = current.filter(|current| !amounts.contains(current));
+        let all = amounts.iter().copied().chain(other);
+        let entries: Vec<_> = all.map(|amount| (text(amount), amount.to_string())).collect();
+        self.list(label, setting, &entries)
     }
 
     /// Builds a choice among values of one setting. Each entry is a label and a value.

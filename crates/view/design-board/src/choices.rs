@@ -41,7 +41,7 @@ impl Chooser<'_> {
     fn of_cluster(&self) -> Vec<Choice> {
         let racks = [("none", "0"), ("two", "2"), ("three", "3")];
         vec![
-            self.number("Brokers", Setting::BROKERS, Limits::MAX_BROKERS.into()),
+            self.number("Brokers at the start", Setting::BROKERS, Limits::MAX_BROKERS.into()),
             self.list("Racks", Setting::RACKS, &racks),
         ]
     }
@@ -71,7 +71,8 @@ impl Chooser<'_> {
 
     /// Returns the choices of a topic's producers, the most important first.
     fn of_producers(&self) -> Vec<Choice> {
-        let rates = [1, 20, 200, 1_000, 10_000].map(|rate| (format!("{} a second", grouped(rate)), rate.to_string()));
+        let rates = [1, 20, 200, 1_000, 10_000];
+        let per_second = |rate| format!("{} a second", grouped(rate));
         let spread = [
             ("all equal", "uniform"),
             ("a few are frequent", "zipf:1"),
@@ -81,7 +82,7 @@ impl Chooser<'_> {
         let mut choices = vec![
             self.key(),
             self.acks(),
-            self.list("Records", Setting::RATE, &rates),
+            self.amounts("Records", Setting::RATE, &rates, per_second),
             self.list("How often each subject comes", Setting::KEYS, &spread),
         ];
         // Kafka turns idempotence off without acks=all.
@@ -386,15 +387,22 @@ impl Chooser<'_> {
                 &[45_000, 10_000, 6_000],
             );
         }
-        let timeout = |session_ms: u64, heartbeat_ms: u64| {
+        let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
+        let mut timeouts: Vec<(u64, u64)> = vec![(45_000, 3_000), (10_000, 3_000), (6_000, 2_000)];
+        // The current timeout keeps its heartbeat. With another one, it would be listed twice.
+        if let [Ok(session_ms), Ok(heartbeat_ms)] = settings.map(|setting| self.value(setting).parse::<u64>()) {
+            match timeouts.iter_mut().find(|(listed_ms, _)| *listed_ms == session_ms) {
+                Some(listed) => *listed = (session_ms, heartbeat_ms),
+                None => timeouts.push((session_ms, heartbeat_ms)),
+            }
+        }
+        let timeout = |(session_ms, heartbeat_ms): (u64, u64)| {
             let values = [session_ms, heartbeat_ms].map(|ms| ms.to_string());
-            let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
             ChoiceOption {
                 label: time_exact(session_ms * 1_000),
                 values: settings.into_iter().zip(values).collect(),
             }
         };
-        let options = vec![timeout(45_000, 3_000), timeout(10_000, 3_000), timeout(6_000, 2_000)];
-        self.one_of(label, options)
+        self.one_of(label, timeouts.into_iter().map(timeout).collect())
     }
 }

@@ -230,6 +230,31 @@ fn each_option_of_each_choice_is_a_value_of_its_setting() {
 }
 
 #[test]
+fn the_current_amount_is_listed_once_and_with_its_unit() {
+    let listed = |link: &str, part: &str, setting: &Setting| {
+        let plan = open(link);
+        let choices = Choice::all(&Run::open(plan.clone()).unwrap(), Some(&id(&plan, part)));
+        let choice = choices.into_iter().find(|choice| choice.setting == setting).unwrap();
+        let ChoiceControl::List { options, current } = choice.control else {
+            panic!("{setting} is no list");
+        };
+        let mut labels: Vec<_> = options.into_iter().map(|option| option.label).collect();
+        labels[current] = format!("[{}]", labels[current]);
+        labels.join(", ")
+    };
+    let session = |link| listed(link, "billing", Setting::SESSION_TIMEOUT_MS);
+    assert_eq!(session("stage"), "45 s, 10 s, [6 s]");
+    assert_eq!(session("stage;session.timeout.ms=20000"), "45 s, 10 s, 6 s, [20 s]");
+
+    let producers = Board::from_plan(&open("stage")).unwrap().parts.into_iter();
+    let mut producers = producers.filter(|part| part.id.kind == PartKind::Producers);
+    let producer = producers.next().unwrap().id.name;
+    assert!(listed("stage", &producer, Setting::RATE).ends_with("[12 a second]"));
+    let timeouts = listed("stage;request.timeout.ms=1500", &producer, Setting::REQUEST_TIMEOUT_MS);
+    assert_eq!(timeouts, "30 s, 5 s, 2 s, [1.5 s]");
+}
+
+#[test]
 fn a_choice_says_what_follows_from_it() {
     let orders =
         "consumers w, clicks > w, w > billing, w consumers 3, billing sink.dedup on, w failure.policy in-place";
