@@ -29,7 +29,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     let Some(picture) = &*picture else {
         let length = link.len();
         let max_bytes = QrPicture::MAX_BYTES;
-        let why = format!("It has {length} characters, and a code for the back row holds {max_bytes}.");
+        let why = format!("It has {length} characters, and the largest code holds {max_bytes}.");
         return html! {
             <>
                 <h3>{ "Too long for a QR code" }</h3>

@@ -138,7 +138,9 @@ pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
     let (link, problems) = Link::parse(fragment);
     if !problems.is_empty() {
         let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        return Err(Failure::BadInput(format!("the link is damaged:\n{}", lines.join("\n"))));
+        // A problem can say what is shown instead, which is true only of the page.
+        let message = format!("the link is damaged, so only the page opens it:\n{}", lines.join("\n"));
+        return Err(Failure::BadInput(message));
     }
     if let Some(notice) = MovedLink::parse(fragment).and_then(|moved| moved.notice()) {
         eprintln!("{} {notice}", MovedLink::TITLE);

@@ -287,8 +287,8 @@ impl LinkReader {
             "room" => self.link.view_id = Some(ViewId::named(&value)?),
             "room.key" => self.link.view_key = value,
             "room.as" => {
-                let encoding = KeyEncoding::named(&value);
-                self.link.view_as = encoding.ok_or("room.as must be text, hex, base64, int, long or uuid")?;
+                let names = KeyEncoding::ALL.map(KeyEncoding::name).join(", ");
+                self.link.view_as = KeyEncoding::named(&value).ok_or(format!("room.as must be one of {names}"))?;
             }
             "room.record" => self.link.record = Some(RecordName::parse(&value)?),
             "room.topic" => self.link.selection.topic = Some(value),

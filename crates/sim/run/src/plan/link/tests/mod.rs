@@ -201,7 +201,7 @@ fn a_link_contains_the_encoding_of_a_key_that_is_not_text() {
     let (elsewhere, _) = Link::parse("v1;room=groups;room.as=int");
     assert_eq!(elsewhere.view_as, KeyEncoding::Text);
     let (_, problems) = Link::parse("v1;room=keys;room.as=avro");
-    assert!(problems[0].to_string().contains("base64"), "{}", problems[0]);
+    assert!(problems[0].to_string().ends_with("uuid, escaped"), "{}", problems[0]);
 }
 
 #[test]
