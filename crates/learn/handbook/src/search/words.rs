@@ -16,6 +16,13 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = String> {
 
 /// Returns the English stem of `word`, so that `retry`, `retries` and `retried` match.
 pub(super) fn stem(word: &str) -> String {
+    // The stemmer keeps the plural of an abbreviation without a vowel, such as `dlqs`. `tls` and `sqs` are no plurals.
+    if let Some(singular) = word.strip_suffix('s')
+        && singular.len() >= 3
+        && !singular.contains(['a', 'e', 'i', 'o', 'u', 'y'])
+    {
+        return singular.to_owned();
+    }
     Stemmer::create(Algorithm::English).stem(word).into_owned()
 }
 
@@ -31,4 +38,15 @@ pub(super) fn without_stop_words(mut words: Vec<String>) -> Vec<String> {
 /// Returns the lookup key of a name: its words joined and stemmed, so that `MirrorMaker` and `mirror maker` match.
 pub(super) fn name_key(words: &[String]) -> String {
     stem(&words.concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_plural_of_an_abbreviation_has_the_same_stem() {
+        let words = ["dlqs", "dlq", "acls", "isrs", "tls", "sqs"];
+        assert_eq!(words.map(stem), ["dlq", "dlq", "acl", "isr", "tls", "sqs"]);
+    }
 }
