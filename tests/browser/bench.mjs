@@ -16,8 +16,9 @@ const ROUNDS = 3;
 
 /** Measures the 95th percentile of the script time per frame while the run plays, in milliseconds. */
 async function frameTime(page) {
-  const [, start] = page.url().match(/;at=([\d.]+)/);
-  await page.getByTestId("clock").filter({ hasText: start }).waitFor();
+  // The stage has no clock to wait for.
+  await page.locator("#app .drawing-things").first().waitFor({ state: "attached" });
+  await page.locator(".seeking").waitFor({ state: "detached" });
   await page.keyboard.press("Space");
   // The page keeps the times of the last ten seconds. After twelve, the frames that brought the run to its start are
   // gone.
