@@ -18,18 +18,17 @@ struct Typist {
 impl Typist {
     /// The topic `orders` has one partition on all brokers, with the records `one` and `two`.
     fn new() -> Self {
-        Self::with_protocol("PLAINTEXT")
+        Self::with_settings(&[])
     }
 
-    fn with_protocol(protocol: &str) -> Self {
+    fn with_settings(more: &[(&str, &str)]) -> Self {
         let mut setup = Setup::new(1, "events");
-        let settings = [
-            ("controllers", "3"),
-            ("consumers", "0"),
-            ("rate", "0"),
-            ("security.protocol", protocol),
-        ];
-        let settings = settings.map(|(name, value)| (ScopedSetting::named(name).unwrap(), value.to_owned()));
+        let settings = [("controllers", "3"), ("consumers", "0"), ("rate", "0")]
+            .iter()
+            .chain(more);
+        let settings: Vec<_> = settings
+            .map(|(name, value)| (ScopedSetting::named(name).unwrap(), (*value).to_owned()))
+            .collect();
         apply_all(&settings, &mut setup).unwrap();
         let mut typist = Self {
             world: World::new(&setup),
@@ -97,6 +96,17 @@ fn pasted_commands_do_what_their_tutorial_means() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn docker_stop_waits_for_the_controller_in_the_same_process() {
+    // With this latency, the active controller outlasts its broker by more than one step.
+    let mut typist = Typist::with_settings(&[("process.roles", "broker,controller"), ("network.latency.ms", "50")]);
+    let active = typist.world.active_controller().unwrap();
+    let printed = typist.paste(&format!(
+        "docker stop kafka{active}; docker start kafka{active}; sleep 20; docker ps"
+    ));
+    assert_eq!(printed.matches("   Up").count(), 3, "{printed}");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use crate::Typist;
 use partitura_engine::trace::Fact;
 
 fn with_alice(password: &str) -> Typist {
-    let mut typist = Typist::with_protocol("SASL_SSL");
+    let mut typist = Typist::with_settings(&[("security.protocol", "SASL_SSL")]);
     typist.paste(&format!(
         "kafka-configs $B --alter --user alice --add-config 'SCRAM-SHA-256=[iterations=8192,password={password}]'
         kafka-acls $B --add --allow-principal User:alice --producer --topic orders"
