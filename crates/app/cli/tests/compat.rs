@@ -3,7 +3,7 @@
 use crate::program::{json_of, partitura, success, successful_json};
 use partitura_lesson::{Revision, Scenario};
 use partitura_run::plan::link::Link;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -60,6 +60,28 @@ fn each_link_plays_the_run_that_was_shared() {
                 link = link.replace(&format!(";step={}", part(&link, "step").unwrap()), "");
             }
             assert_counts(&link, &sample["counts"]);
+        }
+    }
+}
+
+#[test]
+fn each_link_to_the_stage_opens_its_tab_on_the_run_that_was_shared() {
+    for path in samples("stage-links.json") {
+        for sample in json_in(&path).as_array().unwrap() {
+            let text = sample["link"].as_str().unwrap();
+            assert_counts(text, &sample["counts"]);
+            let (link, problems) = Link::parse(text);
+            assert_eq!(problems, [], "{text}");
+            let stage = link.stage.unwrap();
+            let task = link.origin.as_ref().and_then(|origin| origin.task.as_ref());
+            let opens = json!({
+                "tab": stage.tab.id(),
+                "topic": link.plan(link.lesson()).setup().unwrap().topics[0].name,
+                "table": stage.fixes_us.is_some(),
+                "present": stage.is_presented,
+                "task": task.map(|task| &task.text),
+            });
+            assert_eq!(opens, sample["opens"], "{text}");
         }
     }
 }
