@@ -21,6 +21,7 @@ mod context;
 mod dialogs;
 mod handbook;
 mod interview;
+mod keyboard;
 mod lesson;
 mod live;
 mod panel;

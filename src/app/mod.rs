@@ -101,6 +101,7 @@ fn App() -> Html {
         // The frame loop and the listeners each last until they are dropped.
         let kept = (
             Frames::start(context),
+            crate::keyboard::listen(),
             shortcuts::listen(context),
             double_tap::guard(),
             watch,

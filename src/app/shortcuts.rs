@@ -1,8 +1,9 @@
-//! Keyboard shortcuts of the page. They do not apply where the focused element uses the key itself.
+//! Keyboard shortcuts of the page.
 
 use crate::components::focus::focus_picture;
 use crate::context::{PageState, RunContext};
 use crate::dialogs::legend;
+use crate::keyboard::{KeyPress, is_within};
 use crate::presets;
 use crate::slides;
 use crate::store;
@@ -15,7 +16,7 @@ use partitura_store::Preferences;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlButtonElement, KeyboardEvent};
+use web_sys::{Event, HtmlElement, KeyboardEvent};
 
 /// A key with a shortcut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,28 +47,23 @@ pub(super) struct Keyboard {
     _listeners: [EventListener; 3],
 }
 
-/// How the focused element got the focus: by pointer or by keyboard.
-#[derive(Default)]
-struct FocusOrigin {
-    /// Whether the focus came from a click. After a click on a button, Space pauses the run; after Tab, it presses the
-    /// button.
-    is_clicked: Cell<bool>,
-    /// Whether the focus came from a click in a picture, or in the menu of one of its parts.
-    is_picture_clicked: Cell<bool>,
-}
-
-/// Listens for shortcuts until the result is dropped. Also notes clicks, because an element keeps some keys for itself
-/// only if it got the focus by keyboard.
+/// Listens for shortcuts until the result is dropped.
 pub(super) fn listen(context: &RunContext) -> Keyboard {
-    let origin = Rc::new(FocusOrigin::default());
+    // Whether the focus came from a click in a picture, or in the menu of one of its parts.
+    let is_picture_clicked = Rc::new(Cell::new(false));
     let window = gloo::utils::window();
     let on_key = |phase: EventListenerPhase| {
         let context = context.clone();
-        let origin = origin.clone();
+        let is_picture_clicked = is_picture_clicked.clone();
         let options = EventListenerOptions { phase, passive: false };
         EventListener::new_with_options(&window, "keydown", options, move |event: &Event| {
             if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                handle(&context, event, &origin, matches!(phase, EventListenerPhase::Capture));
+                handle(
+                    &context,
+                    event,
+                    &is_picture_clicked,
+                    matches!(phase, EventListenerPhase::Capture),
+                );
             }
         })
     };
@@ -75,10 +71,7 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
     let capture = on_key(EventListenerPhase::Capture);
     let bubble = on_key(EventListenerPhase::Bubble);
     let pointer = EventListener::new(&window, "pointerdown", move |event| {
-        origin.is_clicked.set(true);
-        origin
-            .is_picture_clicked
-            .set(is_within(event, "[data-picture], .menu, .menu-veil"));
+        is_picture_clicked.set(is_within(event, "[data-picture], .menu, .menu-veil"));
     });
     Keyboard {
         _listeners: [capture, bubble, pointer],
@@ -89,21 +82,16 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
 ///
 /// A picture moves its focus with the arrow keys, but only if the user reached it by keyboard. After a click, all
 /// shortcuts take precedence. Shift with an arrow key always does.
-fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_capture: bool) {
-    let is_in_menu = is_within(event, ".menu");
-    // After Tab, the focus no longer comes from a click.
-    if event.key() == "Tab" {
-        origin.is_clicked.set(false);
-    }
-    if event.key() == "Tab" || is_in_menu {
-        origin.is_picture_clicked.set(false);
+fn handle(context: &RunContext, event: &KeyboardEvent, is_picture_clicked: &Cell<bool>, is_capture: bool) {
+    if event.key() == "Tab" || is_within(event, ".menu") {
+        is_picture_clicked.set(false);
     }
     // The user can turn off the shortcuts on character keys. The event is then stopped, because the slides and the
     // flashcards have listeners of their own. Typing is a default action, and still works.
     if is_character(event) && store::read::<Preferences>().ignores_character_keys {
         return event.stop_immediate_propagation();
     }
-    let Some(key) = key_of(event, origin.is_clicked.get()) else {
+    let Some(key) = KeyPress::for_page(event).and_then(|press| Key::of(&press)) else {
         return;
     };
     // Space and the arrows scroll a page without a run, and the practice has keys of its own.
@@ -112,22 +100,25 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     }
 
     let is_after_click =
-        origin.is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
+        is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
     // Only a shortcut that takes precedence over the focused element is handled in the capture phase. The others wait
     // for the bubble phase.
     if is_capture {
         let takes_precedence = is_after_click || matches!(key, Key::Skip(_));
-        if is_in_menu || !takes_precedence {
+        if !takes_precedence {
             return;
         }
         event.stop_propagation();
     }
     event.prevent_default();
+    if event.repeat() && !key.repeats() {
+        return;
+    }
     match key {
         // Otherwise releasing Space would press the focused button.
         Key::TogglePlay => leave_button(),
         // This shortcut focuses the picture by keyboard, so the arrow keys then move inside it.
-        Key::Picture => origin.is_picture_clicked.set(false),
+        Key::Picture => is_picture_clicked.set(false),
         _ => {}
     }
     press(context, key);
@@ -137,12 +128,6 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
 fn is_character(event: &KeyboardEvent) -> bool {
     let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
     !has_modifier && event.key().trim().chars().count() == 1
-}
-
-/// Whether the target of the event is in an element with that selector.
-fn is_within(event: &Event, selector: &str) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
 /// Carries out the shortcut of `key`.
@@ -187,69 +172,53 @@ fn choices(page: &PageState) -> usize {
     ask.map_or(0, |ask| ask.choices().len())
 }
 
-/// Blurs a focused button. Otherwise releasing Space would press it, even though the default of `keydown` was
-/// prevented.
+/// Blurs a focused button or checkbox. Otherwise releasing Space would press it, even though the default of `keydown`
+/// was prevented.
 fn leave_button() {
-    let focused = gloo::utils::document().active_element();
-    if let Some(button) = focused.and_then(|element| element.dyn_into::<HtmlButtonElement>().ok()) {
-        let _ = button.blur();
+    let focused = gloo::utils::document().query_selector(":is(button, input):focus");
+    if let Ok(Some(button)) = focused {
+        let _ = button.unchecked_into::<HtmlElement>().blur();
     }
 }
 
-/// Returns the shortcut that `event` triggers, unless the focused element uses the key itself. `is_clicked` says
-/// whether that element got the focus from a click.
-fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
-    if event.alt_key() || event.default_prevented() {
-        return None;
+impl Key {
+    /// Returns the shortcut of a key press, if it has one.
+    fn of(press: &KeyPress) -> Option<Self> {
+        Some(match press.key.as_str() {
+            "z" if press.is_command && !press.has_shift => Self::Revert(UndoDirection::Undo),
+            "z" if press.is_command => Self::Revert(UndoDirection::Redo),
+            // Meta with Y opens the history of a browser on macOS.
+            "y" if press.is_command && !press.has_meta => Self::Revert(UndoDirection::Redo),
+            _ if press.is_command => return None,
+            " " => Self::TogglePlay,
+            "." => Self::Step,
+            "," => Self::StepBack,
+            arrow @ ("ArrowRight" | "ArrowLeft") if press.has_shift => Self::Skip(arrow == "ArrowRight"),
+            // Remote controls for presentations send Page Down and Page Up.
+            "ArrowRight" | "PageDown" => Self::Next,
+            "ArrowLeft" | "PageUp" => Self::Back,
+            "ArrowUp" => Self::Faster,
+            "ArrowDown" => Self::Slower,
+            "?" => Self::Help,
+            "/" => Self::Search,
+            "p" => Self::Present,
+            "g" => Self::Picture,
+            "v" => Self::View(!press.has_shift),
+            other => Self::Choice(
+                other
+                    .parse()
+                    .ok()
+                    .filter(|number| (1..=Preset::ALL.len()).contains(number))?,
+            ),
+        })
     }
-    let is_command = event.ctrl_key() || event.meta_key();
-    let key = match event.key().as_str() {
-        "z" | "Z" if is_command && !event.shift_key() => Key::Revert(UndoDirection::Undo),
-        "z" | "Z" if is_command => Key::Revert(UndoDirection::Redo),
-        "y" if event.ctrl_key() => Key::Revert(UndoDirection::Redo),
-        _ if is_command => return None,
-        " " => Key::TogglePlay,
-        "." => Key::Step,
-        "," => Key::StepBack,
-        arrow @ ("ArrowRight" | "ArrowLeft") if event.shift_key() => Key::Skip(arrow == "ArrowRight"),
-        // Remote controls for presentations send Page Down and Page Up.
-        "ArrowRight" | "PageDown" => Key::Next,
-        "ArrowLeft" | "PageUp" => Key::Back,
-        "ArrowUp" => Key::Faster,
-        "ArrowDown" => Key::Slower,
-        "?" => Key::Help,
-        "/" => Key::Search,
-        "p" | "P" => Key::Present,
-        "g" | "G" => Key::Picture,
-        "v" | "V" => Key::View(!event.shift_key()),
-        other => Key::Choice(
-            other
-                .parse()
-                .ok()
-                .filter(|number| (1..=Preset::ALL.len()).contains(number))?,
-        ),
-    };
 
-    let within = |selector: &str| is_within(event, selector);
-    let is_used_by_element = match key {
-        // A remote control works while the field for a guess has the focus.
-        Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
-        // The timeline's slider keeps its keys only if the user reached it by keyboard.
-        _ if within(".scrubber") => !is_clicked && matches!(key, Key::Next | Key::Back | Key::Faster | Key::Slower),
-        // Only a text field has its own undo, and a use for Shift with an arrow key.
-        Key::Revert(_) | Key::Skip(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
-        _ if within("input, textarea, select, dialog, [contenteditable]") => true,
-        Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
-        // The up and down arrows scroll the panel and the lesson text. They stay shortcuts on its heading, because that
-        // gets the focus without the user asking.
-        Key::Faster | Key::Slower => within(".panel-body, .lesson-body") && !within("h2"),
-        _ => false,
-    };
-    // Holding a key down repeats only the shortcuts that move through the run or change its speed.
-    let is_unwanted_repeat = event.repeat()
-        && !matches!(
-            key,
-            Key::Step | Key::StepBack | Key::Skip(_) | Key::Faster | Key::Slower
-        );
-    (!is_used_by_element && !is_unwanted_repeat).then_some(key)
+    /// Whether holding the key down repeats its shortcut, as it does for those that move through the run or change its
+    /// speed.
+    fn repeats(self) -> bool {
+        matches!(
+            self,
+            Self::Step | Self::StepBack | Self::Skip(_) | Self::Faster | Self::Slower
+        )
+    }
 }

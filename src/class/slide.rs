@@ -3,12 +3,12 @@
 use crate::browser::has_full_screen;
 use crate::context::{address, article};
 use crate::dialogs::share::qr::{code, local_address_warning};
+use crate::keyboard::KeyPress;
 use crate::slides::toggle_full_screen;
 use gloo::events::{EventListener, EventListenerOptions};
 use partitura_exam::ready_class::{PARTS, address_of};
 use partitura_exam::{ClassPage, title_of};
 use partitura_run::plan::handout::QrPicture;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -25,7 +25,7 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
     use_effect_with(index, |&index| {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&gloo::utils::window(), "keydown", options, move |event| {
-            event.dyn_ref().into_iter().for_each(|event| press(event, index));
+            press(event, index);
         });
         move || drop(listener)
     });
@@ -58,16 +58,15 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
 
 /// Handles a key press on a slide. Page Down does nothing on the last slide, so that an extra press does not hide the
 /// homework.
-fn press(event: &KeyboardEvent, index: usize) {
-    let has_dialog = matches!(gloo::utils::document().query_selector("dialog[open]"), Ok(Some(_)));
-    if has_dialog || event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() {
+fn press(event: &Event, index: usize) {
+    let Some(key) = KeyPress::plain_for_page(event) else {
         return;
-    }
-    match event.key().as_str() {
+    };
+    match key.as_str() {
         "PageDown" | "ArrowRight" => address::open_fragment(&address_of((index + 1).min(PARTS.len() - 1))),
         "PageUp" | "ArrowLeft" => address::open_fragment(&address_of(index.saturating_sub(1))),
         // The start button of a remote control sends F5.
-        "f" | "F" | "F5" => toggle_full_screen(),
+        "f" | "F5" => toggle_full_screen(),
         "Escape" => address::open_fragment(&ClassPage::Ready.to_string()),
         _ => return,
     }

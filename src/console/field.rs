@@ -104,17 +104,14 @@ pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProp
 /// Translates a key press into a message, or returns `None` to leave the key to the browser. Ctrl-C also clears the
 /// typed line.
 fn take_key(event: &KeyboardEvent, prompt: Prompt, field: &FieldHandle) -> Option<ConsoleMsg> {
-    if event.is_composing() {
-        return None;
-    }
-    Some(match (event.ctrl_key(), event.key().as_str()) {
+    Some(match (event.ctrl_key(), crate::keyboard::key_name(event).as_str()) {
         // If text is selected, Ctrl-C is left to the browser, which copies it.
-        (true, "c" | "C") if field.selection().is_none_or(|(start, end)| start == end) => {
+        (true, "c") if field.selection().is_none_or(|(start, end)| start == end) => {
             field.set_line("", "");
             ConsoleMsg::Interrupt
         }
-        (true, "d" | "D") => ConsoleMsg::EndInput,
-        (true, "l" | "L") => ConsoleMsg::Clear,
+        (true, "d") => ConsoleMsg::EndInput,
+        (true, "l") => ConsoleMsg::Clear,
         (false, "Enter") => ConsoleMsg::Enter,
         (false, "ArrowUp") => ConsoleMsg::Earlier,
         (false, "ArrowDown") => ConsoleMsg::Later,

@@ -1,9 +1,9 @@
 //! A button or link with a keyboard shortcut.
 
+use crate::keyboard::KeyPress;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -28,7 +28,7 @@ pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
         let node = node.clone();
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
-            if event.dyn_ref().is_some_and(|event| is_pressed(shortcut, event))
+            if KeyPress::for_page(event).is_some_and(|press| is_pressed(shortcut, &press))
                 && let Some(button) = node.cast::<HtmlElement>()
             {
                 event.prevent_default();
@@ -58,22 +58,7 @@ pub fn ShortcutButton(props: &ShortcutProps) -> Html {
     }
 }
 
-/// Whether `event` triggers `shortcut`. In a focused link, button or text area, Enter needs Ctrl. No shortcut fires
-/// inside a dialog, such as the search.
-fn is_pressed(shortcut: &str, event: &KeyboardEvent) -> bool {
-    let has_control = event.ctrl_key() || event.meta_key();
-    let target = event.target_dyn_into::<Element>();
-    let is_within = |selector| {
-        target
-            .as_ref()
-            .is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
-    };
-    let is_for_something_else = if is_within("dialog") {
-        true
-    } else if shortcut == "Enter" {
-        !has_control && is_within("a, button, textarea")
-    } else {
-        has_control
-    };
-    event.key().eq_ignore_ascii_case(shortcut) && !is_for_something_else && !event.alt_key() && !event.repeat()
+/// Whether `press` triggers `shortcut`. Enter may have Ctrl, which it needs in a link, a button or a text area.
+fn is_pressed(shortcut: &str, press: &KeyPress) -> bool {
+    press.key.eq_ignore_ascii_case(shortcut) && !press.is_repeat && (shortcut == "Enter" || !press.is_command)
 }

@@ -117,10 +117,6 @@ fn press(container: &Element, event: &KeyboardEvent, set_query: &Callback<String
     let Some(current) = stops.iter().position(|stop| focused.as_ref() == Some(stop.as_ref())) else {
         return;
     };
-    // While an input method composes a character, the keys belong to it.
-    if event.is_composing() {
-        return;
-    }
     match event.key().as_str() {
         "ArrowDown" => _ = stops[(current + 1) % stops.len()].focus(),
         "ArrowUp" => _ = stops[current.saturating_sub(1)].focus(),

@@ -3,10 +3,11 @@
 use super::{Msg, update};
 use crate::browser::window_size;
 use crate::context::{Pace, RunContext, use_run};
+use crate::keyboard::{KeyPress, is_within};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;
-use web_sys::{CssStyleDeclaration, Element, HtmlElement};
+use web_sys::{CssStyleDeclaration, HtmlElement};
 use yew::prelude::*;
 
 /// The layout height of a slide before it is zoomed. Text is at least 10 pixels, so at least 1/40 of the height.
@@ -61,7 +62,7 @@ fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) ->
         }
     };
     let on_key = move |event: &Event| {
-        if let Some(msg) = event.dyn_ref().and_then(|event| key_of(&context, event)) {
+        if let Some(msg) = key_of(&context, event) {
             event.prevent_default();
             update(&context, msg);
         }
@@ -89,11 +90,6 @@ fn fit() {
     let _ = root_style().set_property(ZOOM, &zoom.to_string());
 }
 
-fn is_within(event: &Event, selector: &str) -> bool {
-    let target = event.target_dyn_into::<Element>();
-    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
-}
-
 /// Suppresses clicks in a slide's picture, so that a presenter can point at things. A right click and Enter still open
 /// their menus.
 fn only_point(event: &Event) {
@@ -105,21 +101,19 @@ fn only_point(event: &Event) {
     }
 }
 
-/// Returns the message for a keyboard shortcut of the slides, unless a field, a dialog or a menu takes the key.
-fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
+/// Returns the message for a keyboard shortcut of the slides.
+fn key_of(context: &RunContext, event: &Event) -> Option<Msg> {
     let layout = &context.read().layout;
-    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
-    let is_taken = event.default_prevented() || is_within(event, "input, textarea, dialog, .menu");
-    if !is_plain || is_taken || layout.is_at_start {
+    if layout.is_at_start {
         return None;
     }
-    match event.key().to_lowercase().as_str() {
+    match KeyPress::plain_for_page(event)?.as_str() {
         // This shows the slide's next metric. It is the only shortcut that works in an embedded page.
         "n" => Some(Msg::NextNumber),
         _ if layout.is_embedded => None,
         // The start button of a remote control sends F5.
-        "f" | "f5" => Some(Msg::FullScreen),
-        "escape" => Some(Msg::Leave),
+        "f" | "F5" => Some(Msg::FullScreen),
+        "Escape" => Some(Msg::Leave),
         _ => None,
     }
 }

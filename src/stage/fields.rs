@@ -45,6 +45,15 @@ pub(super) fn RateSlider(props: &RateSliderProps) -> Html {
         let release = release.clone();
         move |event: PointerEvent| release(&event)
     };
+    // The system can take a touch over, as for a gesture at the edge of the screen. It has no `change` event either.
+    let cancel = {
+        let (is_dragged, release) = (dragged.is_some(), release.clone());
+        Callback::from(move |event: Event| {
+            if is_dragged {
+                release(&event);
+            }
+        })
+    };
     let rate = dragged.unwrap_or(props.value);
     html! {
         <>
@@ -59,6 +68,8 @@ pub(super) fn RateSlider(props: &RateSliderProps) -> Html {
                 {oninput}
                 onchange={move |event: Event| release(&event)}
                 {onpointerup}
+                onpointercancel={cancel.reform(Event::from)}
+                ontouchcancel={cancel.reform(Event::from)}
             />
             <span class="rate" aria-hidden="true">{ format!("{rate}/s") }</span>
         </>
@@ -80,7 +91,8 @@ pub(super) struct NameFieldProps {
     pub(super) on_focus: Option<Callback<()>>,
 }
 
-/// A name or a value that is typed in place. Enter or leaving the field applies it, and Escape drops it.
+/// A name or a value that is typed in place. Leaving the field applies it. Enter and Escape leave it, so that
+/// the page has its keys again, and Escape drops what was typed.
 #[partitura_component::component]
 pub(super) fn NameField(props: &NameFieldProps) -> Html {
     let typed = use_state_eq(|| None::<AttrValue>);
@@ -99,11 +111,15 @@ pub(super) fn NameField(props: &NameFieldProps) -> Html {
         }
     };
     let onkeydown = {
-        let (typed, apply) = (typed.clone(), apply.clone());
-        move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" if !event.is_composing() => apply(&event),
-            "Escape" => typed.set(None),
-            _ => {}
+        let value = props.value.clone();
+        move |event: KeyboardEvent| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            match event.key().as_str() {
+                "Enter" => {}
+                "Escape" => field.set_value(&value),
+                _ => return,
+            }
+            _ = field.blur();
         }
     };
     let on_focus = props.on_focus.clone().unwrap_or_default();

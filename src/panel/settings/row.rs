@@ -288,6 +288,13 @@ impl SettingRow {
         };
         let link = ctx.link();
         let position = scale.position(value);
+        let commit =
+            link.callback(move |event: Event| SettingRowMsg::Commit(slider_value(&event.target_unchecked_into())));
+        // A touch that the system takes over has no `change` event.
+        let cancel = match self.draft {
+            Some(_) if !self.is_committed => commit.clone(),
+            _ => Callback::noop(),
+        };
         html! {
             <input
                 type="range"
@@ -299,7 +306,9 @@ impl SettingRow {
                 aria-valuetext={write(value)}
                 style={format!("--at: {:.1}%", f64::from(position) * 100.0 / f64::from(MAX_POSITION))}
                 oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(slider_value(&event.target_unchecked_into())))}
-                onchange={link.callback(move |event: Event| SettingRowMsg::Commit(slider_value(&event.target_unchecked_into())))}
+                onchange={commit}
+                onpointercancel={cancel.reform(Event::from)}
+                ontouchcancel={cancel.reform(Event::from)}
             />
         }
     }

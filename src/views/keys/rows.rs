@@ -72,7 +72,8 @@ impl Explorer {
 /// Parses the number in the event's input field. Returns 1 if it is not a number.
 fn typed(event: &Event) -> u32 {
     let field: HtmlInputElement = event.target_unchecked_into();
-    field.value().trim().parse().unwrap_or(1)
+    let number = partitura_format::typed_decimal(&field.value());
+    number.and_then(|number| number.parse().ok()).unwrap_or(1)
 }
 
 /// Renders a number field with a slider and minus and plus buttons.
