@@ -5,6 +5,7 @@ use gloo::net::http::{Request, Response};
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use std::cell::RefCell;
+use std::task;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -36,6 +37,12 @@ pub fn wake_frames() {
 /// Tells [`wake_frames`] how to reach the frame loop.
 pub fn set_frame_waker(on_wake: Callback<()>) {
     ON_WAKE.set(on_wake);
+}
+
+/// Has Yew do all its pending renders and effects. Must not be called from within a Yew callback.
+pub fn render_now() {
+    // The first poll does the work.
+    _ = std::pin::pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
 }
 
 /// The days since 1970, in local time.

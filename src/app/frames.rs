@@ -6,7 +6,7 @@
 //! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. The run's background work
 //! continues on a timer, which draws nothing.
 
-use crate::browser::{media, now_ms, set_frame_waker, wake_frames};
+use crate::browser::{media, now_ms, render_now, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
 use crate::context::{PageState, RunContext};
 use crate::timeline::Playhead;
@@ -22,7 +22,6 @@ use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
 use yew::Callback;
-use yew::platform::spawn_local;
 
 /// Time that the run may take in each frame, in milliseconds.
 const BUDGET_MS: f64 = 6.0;
@@ -60,7 +59,7 @@ struct State {
     /// frame, which a hidden tab gets late.
     awake_until_ms: Cell<Option<f64>>,
     drawn: RefCell<Drawn>,
-    times: Rc<RefCell<FrameTimes>>,
+    times: RefCell<FrameTimes>,
     memory_budget_bytes: usize,
 }
 
@@ -107,7 +106,7 @@ impl Frames {
             next_spare_work: RefCell::default(),
             awake_until_ms: Cell::default(),
             drawn: RefCell::default(),
-            times: Rc::default(),
+            times: RefCell::default(),
             memory_budget_bytes: if is_mobile {
                 MOBILE_MEMORY_BYTES
             } else {
@@ -147,7 +146,7 @@ fn ask_for_frame(state: &Rc<State>) {
         frame(&state, wall_ms);
         // The deadline is read again, because a wake-up during the frame has cleared it.
         let is_awake = state.awake_until_ms.get().is_none_or(|until_ms| wall_ms < until_ms);
-        if is_awake || !state.targets.canvases.are_finished() {
+        if is_awake || !state.targets.canvases.are_finished((wall_ms * 1000.0) as u64) {
             ask_for_frame(&state);
         } else {
             state.next_frame.take();
@@ -201,29 +200,25 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         .context
         .advance(|page| (take_steps(state, page, &steps, started, &mut drawn), None));
 
-    let (times, canvases) = (state.times.clone(), state.targets.canvases.clone());
-    let paint = move || {
-        canvases.paint(now_us);
-        times.borrow_mut().add((now_ms() - started) as f32);
-        if are_metrics_due && let Some(p95) = times.borrow().p95() {
-            publish("data-frame-p95", format_args!("{:.1}", f64::from(p95)));
+    if let Some(&step_us) = steps.last()
+        && !due.is_empty()
+    {
+        // The drawings take their time from the last step, so that they do not depend on the frame rate.
+        state.targets.canvases.draw_for(drawing_time_us(step_us));
+        for part in due {
+            // This only redraws `part`.
+            state.context.advance(|_| ((), Some(part)));
         }
-    };
-    if due.is_empty() {
-        return paint();
+        // On a slow device, Yew would put its effects off for as long as the run plays.
+        render_now();
     }
-    let Some(&step_us) = steps.last() else {
-        return paint();
-    };
-    // The drawings take their time from the last step, so that they do not depend on the frame rate.
-    state.targets.canvases.draw_for(drawing_time_us(step_us));
-    for part in due {
-        // This only redraws `part`.
-        state.context.advance(|_| ((), Some(part)));
+    state.targets.canvases.paint(now_us);
+
+    let mut times = state.times.borrow_mut();
+    times.add((now_ms() - started) as f32);
+    if are_metrics_due && let Some(p95) = times.p95() {
+        publish("data-frame-p95", format_args!("{:.1}", f64::from(p95)));
     }
-    // Yew renders after this function returns. A task spawned now runs after that, and before the browser shows the
-    // frame.
-    spawn_local(async move { paint() });
 }
 
 /// Advances the run by the `steps` of a frame that began at `started_ms`. Returns the parts that are due for a redraw.

@@ -1,6 +1,6 @@
 //! The parts of the page that appear only in print.
 
-use crate::browser::announce;
+use crate::browser::{announce, render_now};
 use crate::compare::ComparisonTable;
 use crate::components::printing::Printing;
 use crate::components::theme::Theme;
@@ -8,8 +8,6 @@ use crate::context::{Pace, use_run};
 use crate::lesson::{LessonText, Task};
 use gloo::events::EventListener;
 use partitura_format::clock_ms;
-use std::pin::pin;
-use std::task;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{use_dispatch, use_store};
@@ -21,12 +19,6 @@ pub(super) fn print() {
         announce("beforeprint");
         _ = gloo::utils::window().print();
     });
-}
-
-/// Flushes all pending Yew renders. Otherwise Yew defers the rest of a slow update, and the browser prints without it.
-fn draw_now() {
-    // The first poll does the work.
-    _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
 }
 
 /// Title, step and metrics while the browser prints. `static/css/print.css` puts them around the picture.
@@ -44,7 +36,8 @@ pub(super) fn Paper() -> Html {
                 // Paper is white, whatever the theme is.
                 if is_printing { Theme::Light } else { *theme.get() }.apply();
                 setter.set(Printing(is_printing));
-                draw_now();
+                // Otherwise the browser may print without the rest of a slow update.
+                render_now();
             })
         });
         move || drop(listeners)

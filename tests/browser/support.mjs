@@ -40,6 +40,9 @@ export const test = base.extend({
   /** Whether a lesson opens with its views, its timeline and its rarer buttons, as after a press on Tools. */
   hasLessonTools: [true, { option: true }],
 
+  /** Whether the page keeps its own clock. Such a test waits for states, and cannot use `frames` or `visit`. */
+  hasRealClock: [false, { option: true }],
+
   /** Slows the processor by a factor. The next tests use the same tab, so it is restored even if this one fails. */
   slowDown: async ({ context, page }, use) => {
     const devtools = await context.newCDPSession(page);
@@ -49,11 +52,11 @@ export const test = base.extend({
     await devtools.detach();
   },
 
-  context: async ({ context, site, complaints, hasLessonTools, trace }, use, testInfo) => {
+  context: async ({ context, site, complaints, hasLessonTools, hasRealClock, trace }, use, testInfo) => {
     if (hasLessonTools) await context.addInitScript(switchOn, "lesson-tools");
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
-    await stopTime(context);
+    if (!hasRealClock) await stopTime(context);
     await context.addInitScript(watchCanvases);
     if (trace === "off") await context.addInitScript(skipPainting);
     complaints.listen(context, site.origin);

@@ -1,10 +1,13 @@
 //! The canvases of the pictures on the screen. The frame loop paints them, without Yew.
+//!
+//! **Invariant:** a frame is painted whenever its key differs from that of the frame on the canvas. The key depends only
+//! on the drawings and the display time, so it does not matter when Yew runs an effect.
 
 use super::pen::CanvasPen;
 use crate::browser::{now_ms, wake_frames};
 use crate::context::RunContext;
 use gloo::events::EventListener;
-use partitura_draw::{Backdrop, FrameShape};
+use partitura_draw::{Backdrop, FrameKey};
 use partitura_run::Side;
 use partitura_scene::drawing::{Animator, Delayed};
 use std::cell::{Cell, RefCell};
@@ -21,9 +24,12 @@ pub(super) struct Canvas {
     /// `None` for a preview.
     side: Option<Side>,
     pub(super) animator: Animator,
+    /// The size of the last drawing, in CSS pixels.
+    pub(super) size: (f64, f64),
+    /// The two canvas elements, from back to front.
+    pub(super) elements: [NodeRef; 2],
+    /// `None` while the elements are not on the page.
     painter: Option<Painter>,
-    /// Whether the canvas shows the frame at which the picture has come to rest.
-    is_finished: bool,
     /// The time of the first frame in which no component had the canvas.
     dropped_us: Option<u64>,
 }
@@ -33,8 +39,8 @@ struct Painter {
     pen: CanvasPen,
     backdrop_pen: CanvasPen,
     backdrop: Backdrop,
-    elements: [HtmlCanvasElement; 2],
-    size: (f64, f64),
+    /// The frame that the canvases show.
+    painted: Option<FrameKey>,
     /// Whether the browser has reset a canvas, as it does after it has lost the GPU. Its pixels and its scale are then gone.
     is_reset: Rc<Cell<bool>>,
     _on_reset: [EventListener; 2],
@@ -55,50 +61,61 @@ impl Painter {
             pen: CanvasPen::new(front, size)?,
             backdrop_pen: CanvasPen::new(back, size)?,
             backdrop: Backdrop::default(),
-            elements: elements.clone(),
-            size,
+            painted: None,
             _on_reset: [on_reset(back), on_reset(front)],
             is_reset,
         })
     }
 
-    fn paint(&mut self, frame: &[FrameShape], at_us: u64) {
-        let repaint = self.backdrop.split(frame, at_us);
+    /// Paints the frame at `at_us`, unless the canvases show it already.
+    fn paint(&mut self, animator: &Animator, at_us: u64) {
+        let key = Some(animator.frame_key(at_us));
+        if self.painted == key {
+            return;
+        }
+        let frame = animator.frame(at_us);
+        let repaint = self.backdrop.split(&frame, at_us);
         if let Some(shapes) = repaint.backdrop {
             self.backdrop_pen.paint(&shapes);
         }
         self.pen.paint(&repaint.foreground);
+        self.painted = key;
     }
 }
 
 impl Canvas {
-    /// Prepares the canvas for a new drawing of that size. Its `elements` go from back to front. An empty canvas is
-    /// painted at once.
-    pub(super) fn show(&mut self, elements: &[HtmlCanvasElement; 2], size: (f64, f64), at_us: u64) {
-        let is_new = self
-            .painter
-            .as_ref()
-            .is_none_or(|painter| painter.pen.is_stale(&elements[1], size));
-        if is_new {
-            self.painter = Painter::new(elements, size);
-        }
-        self.is_finished &= !is_new && self.animator.is_at_rest(at_us) && !self.animator.is_motion_reduced;
-        if is_new {
-            self.paint(at_us);
+    /// Paints a canvas that is new or has another size, which would otherwise be wrong until the next frame.
+    pub(super) fn paint_if_new(&mut self, at_us: u64) {
+        self.renew_painter();
+        if let Some(painter) = self.painter.as_mut().filter(|painter| painter.painted.is_none()) {
+            painter.paint(&self.animator, at_us);
         }
     }
 
     fn paint(&mut self, at_us: u64) {
-        if let Some(reset) = self.painter.take_if(|painter| painter.is_reset.get()) {
-            self.painter = Painter::new(&reset.elements, reset.size);
-            self.is_finished = false;
+        self.renew_painter();
+        if let Some(painter) = &mut self.painter {
+            painter.paint(&self.animator, at_us);
         }
-        if !self.is_finished
-            && let Some(painter) = &mut self.painter
-        {
-            painter.paint(&self.animator.frame(at_us), at_us);
-            self.is_finished = self.animator.is_at_rest(at_us);
+    }
+
+    /// Replaces the painter if it was made for other elements, another size or another theme, or has lost its pixels.
+    fn renew_painter(&mut self) {
+        let [Some(back), Some(front)] = self.elements.each_ref().map(NodeRef::cast::<HtmlCanvasElement>) else {
+            self.painter = None;
+            return;
+        };
+        let is_stale = |painter: &Painter| painter.is_reset.get() || painter.pen.is_stale(&front, self.size);
+        if self.painter.as_ref().is_none_or(is_stale) {
+            self.painter = Painter::new(&[back, front], self.size);
         }
+    }
+
+    /// Whether the canvas shows the frame at which its picture comes to rest, or cannot be seen.
+    fn is_finished(&self, at_us: u64) -> bool {
+        let key = self.animator.frame_key(at_us);
+        let is_painted = |painter: &Painter| key.is_at_rest() && painter.painted == Some(key);
+        self.dropped_us.is_some() || self.painter.as_ref().is_none_or(is_painted)
     }
 }
 
@@ -132,8 +149,9 @@ impl Canvases {
         let canvas = Rc::new(RefCell::new(Canvas {
             side,
             animator: before.map_or_default(|canvas| canvas.borrow().animator.clone()),
+            size: (0.0, 0.0),
+            elements: Default::default(),
             painter: None,
-            is_finished: false,
             dropped_us: None,
         }));
         all.push(canvas.clone());
@@ -150,12 +168,12 @@ impl Canvases {
         self.step_us.set(Some(step_us));
     }
 
-    /// Whether each picture on the screen shows the frame at which it comes to rest.
-    pub fn are_finished(&self) -> bool {
-        self.all.borrow().iter().all(|canvas| {
-            let canvas = canvas.borrow();
-            canvas.is_finished || canvas.painter.is_none() || canvas.dropped_us.is_some()
-        })
+    /// Whether each picture on the screen has come to rest by the display time `at_us`, and shows that.
+    pub fn are_finished(&self, at_us: u64) -> bool {
+        self.all
+            .borrow()
+            .iter()
+            .all(|canvas| canvas.borrow().is_finished(at_us))
     }
 
     /// Paints the frame at the display time `at_us`.

@@ -46,9 +46,6 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let canvases = context.dispatch::<Canvases>().get();
     // A new canvas fades in from the last picture on its side. A preview has no side, and so does not.
     let canvas = use_memo((), |()| canvases.add((!props.is_preview).then_some(side)));
-    let back = use_node_ref();
-    let front = use_node_ref();
-    let size = use_mut_ref(|| props.size);
     let is_printing = use_store_value::<Printing>().0;
     // The time and the text of this view's last description for screen readers. A playing run renews it only at
     // intervals.
@@ -57,18 +54,10 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
     });
     let at_us = canvases.drawing_time_us();
-    // After each render, give the canvas its two elements and the size of the latest drawing.
+    // A picture learns its size after the frame loop's turn, so the browser would show an empty canvas for one frame.
     use_effect({
         let canvas = canvas.clone();
-        let back = back.clone();
-        let front = front.clone();
-        let size = size.clone();
-        move || {
-            if let (Some(back), Some(front)) = (back.cast(), front.cast()) {
-                canvas.borrow_mut().show(&[back, front], *size.borrow(), at_us);
-                wake_frames();
-            }
-        }
+        move || canvas.borrow_mut().paint_if_new(canvases.drawing_time_us())
     });
     let page = context.read();
     let playback = &page.playback;
@@ -89,10 +78,12 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             choices: &choices,
             wants_description: !is_playing || now_ms() - *described_ms >= DESCRIBED_EVERY_MS,
         };
-        let animator = &mut canvas.borrow_mut().animator;
-        animator.is_motion_reduced = prefers_reduced_motion();
-        let drawing = Rc::new(animator.draw(at_us, view, playback, request));
-        size.replace(drawing.size);
+        let mut canvas = canvas.borrow_mut();
+        canvas.animator.is_motion_reduced = prefers_reduced_motion();
+        let drawing = Rc::new(canvas.animator.draw(at_us, view, playback, request));
+        canvas.size = drawing.size;
+        let [back, front] = canvas.elements.clone();
+        wake_frames();
         if request.wants_description {
             *described_ms = now_ms();
             *description = drawing.sentences.join(" ").into();

@@ -26,7 +26,7 @@ mod theme;
 mod tile;
 mod tween;
 
-pub use animation::{Animation, Backdrop, FrameShape, Repaint, Transition};
+pub use animation::{Animation, Backdrop, FrameKey, FrameShape, Repaint, Transition};
 pub use arrow_keys::ArrowKey;
 pub use colour::{Colour, KeyMark};
 pub use course::{Course, path_along, point_along};

@@ -35,6 +35,23 @@ pub struct Animation {
     count: u64,
     /// The time of the last drawing that differed from the one before it.
     changed_us: u64,
+    /// The number of such drawings so far.
+    changes: u64,
+}
+
+/// All that a frame of an [`Animation`] depends on. Two frames with the same key look the same.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FrameKey {
+    changes: u64,
+    /// The display time, while anything moves.
+    moving_at_us: Option<u64>,
+}
+
+impl FrameKey {
+    /// Whether the later frames have this key, too, until another drawing is added.
+    pub fn is_at_rest(self) -> bool {
+        self.moving_at_us.is_none()
+    }
 }
 
 /// How a drawing is related to the one before it.
@@ -114,6 +131,23 @@ impl Animation {
         // `has_changed` does not compare with a drawing that was just dropped, so that case counts as a change.
         if has_changed || is_last_unseen {
             self.changed_us = at_us;
+            self.changes += 1;
+        }
+    }
+
+    /// Forgets all drawings, so that the next one appears at once.
+    pub fn clear(&mut self) {
+        *self = Self {
+            changes: self.changes + 1,
+            ..Self::default()
+        };
+    }
+
+    /// Returns the key of the frame at `at_us`, which is much cheaper than the frame.
+    pub fn frame_key(&self, at_us: u64) -> FrameKey {
+        FrameKey {
+            changes: self.changes,
+            moving_at_us: if self.is_at_rest(at_us) { None } else { Some(at_us) },
         }
     }
 

@@ -23,6 +23,23 @@ fn frames(drawings: Vec<Vec<Shape>>) -> Vec<Vec<FrameShape>> {
     frames
 }
 
+#[test]
+fn the_key_of_a_frame_tells_of_a_change_however_late_it_is_asked() {
+    let mut animation = Animation::default();
+    let mut key_after = |tick: u64, x: f64| {
+        let (id, shapes) = ("all".to_owned(), vec![dot(x, 0.0)]);
+        animation.add(tick * TICK_US, WIDTH, &[Layer { id, shapes }], Transition::Step);
+        animation.frame_key(100 * TICK_US)
+    };
+    let first = key_after(0, 0.0);
+    assert_eq!(key_after(1, 0.0), first);
+    key_after(2, 9.0);
+    // A painter that has missed the whole move still learns of it.
+    let moved = key_after(20, 9.0);
+    assert!(moved != first && moved.is_at_rest());
+    assert!(!animation.frame_key(3 * TICK_US).is_at_rest());
+}
+
 fn dot(x: f64, y: f64) -> Shape {
     Ink::Text.fill().circle(Point::new(x, y), 3.0)
 }

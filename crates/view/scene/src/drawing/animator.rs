@@ -3,7 +3,7 @@
 use super::held_labels::HeldLabels;
 use super::{Drawing, DrawingRequest, ViewState};
 use crate::views::DrawnView;
-use partitura_draw::{Animation, FrameShape, Layer, MovingTiles, Placement, Shape, TileMotion, Transition};
+use partitura_draw::{Animation, FrameKey, FrameShape, Layer, MovingTiles, Placement, Shape, TileMotion, Transition};
 use partitura_lesson::{ANSWER_DELAY_US, ViewId};
 use partitura_run::playback::Playback;
 use std::mem::replace;
@@ -104,7 +104,7 @@ impl Animator {
         });
         // With reduced motion, nothing is blended with earlier drawings, and nothing travels.
         if self.is_motion_reduced {
-            self.animation = Animation::default();
+            self.animation.clear();
             layers
                 .iter_mut()
                 .for_each(|layer| layer.shapes.retain(|shape| !is_under_way(shape)));
@@ -116,6 +116,11 @@ impl Animator {
     /// Returns the frame at `at_us`, from back to front.
     pub fn frame(&self, at_us: u64) -> Vec<FrameShape> {
         self.animation.frame(at_us)
+    }
+
+    /// Returns the key of the frame at `at_us`. Frames with the same key look the same.
+    pub fn frame_key(&self, at_us: u64) -> FrameKey {
+        self.animation.frame_key(at_us)
     }
 
     /// Whether the frames from `at_us` on are all the same, until the next drawing.
