@@ -51,6 +51,13 @@ fn a_clean_stop_leaves_a_failing_or_hanging_record_to_the_next_owner() {
 }
 
 #[test]
+fn what_was_never_read_in_a_retry_topic_stays_so_when_the_group_drops_that_topic() {
+    let arguments = ["--until", "80s", "--do", "75=redeploy-consumers:failure.policy=skip"];
+    let report = run("never-read-in-a-retry-topic.toml", &arguments);
+    assert_eq!([&balance(&report)["never_read"], &balance(&report)["lost"]], [11, 7]);
+}
+
+#[test]
 fn skipped_and_aborted_records_stay_so_after_a_redeployment() {
     let skipped = run("skipped-then-stop.toml", &[]);
     assert_eq!(

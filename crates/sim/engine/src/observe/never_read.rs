@@ -6,7 +6,9 @@
 use crate::apps::application::{ConsumerRole, NeverRead, Sink};
 use crate::base::{Offset, PartitionId, RecordSet, grown};
 use crate::log::Log;
+use crate::setup::GroupSetup;
 use crate::sim::Focus;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// The maximum number of records that one search reads, because the UI searches on every redraw. Beyond it, each
@@ -78,8 +80,8 @@ impl<'w> Focus<'w> {
             }
         }
 
-        // Search the group's retry topics and its DLQ, too.
-        let roles = self.group().side_roles().into_iter();
+        // Search the group's retry topics and its DLQ, too. A redeployment that drops one leaves its past as it is.
+        let roles = BTreeSet::from_iter(self.group_so_far().flat_map(GroupSetup::side_roles)).into_iter();
         let of_retries = roles.flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
         missed.records = search.counted;
