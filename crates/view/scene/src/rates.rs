@@ -82,6 +82,16 @@ mod tests {
     }
 
     #[test]
+    fn a_busy_consumer_shows_the_rate_that_it_can_process() {
+        for tenths in (50..=180).step_by(5) {
+            let playback = open("hot-partition", tenths * 100_000);
+            let rates = playback.run().focus().progress()[2].rates;
+            assert_eq!(rate_text(rates.out_per_s), "16/s", "after {tenths} tenths of a second");
+            assert!(rates.in_per_s > rates.out_per_s, "{tenths}: {rates:?}");
+        }
+    }
+
+    #[test]
     fn a_consumer_that_waits_for_its_commit_is_not_busy() {
         let hot_key = "empty-cluster;rate=220;processing.ms=8;keys=hot:80";
         let busy = |actions: &str| {

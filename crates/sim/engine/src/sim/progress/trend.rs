@@ -34,7 +34,7 @@ pub enum LagTrend {
 }
 
 /// The rates of a group in a partition, and their trend. The rates are averages over the last seconds. With a trend, they
-/// cover the same time as that, so they never contradict it.
+/// cover the part of its time in which records have waited, and never contradict it.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Rates {
     /// The records a second that become readable for the group, whoever has written them.
@@ -65,6 +65,19 @@ impl Flow {
 
     fn growth(self) -> f64 {
         f64::from(self.arrived - self.finished)
+    }
+
+    /// The records that an overloaded consumer can finish in `time_us`. A count misses the records at both ends of that
+    /// time, and some for the polls. So it is used only if it is clearly lower than what fits.
+    fn finished_when_overloaded(self, time_us: Micros, record_us: Micros) -> f64 {
+        let counted = f64::from(self.finished);
+        let fits = time_us as f64 / record_us.max(1) as f64;
+        let is_close = self.finished > 0 && (fits - counted).abs() <= (0.05 * fits).max(2.0);
+        if is_close && f64::from(self.arrived) > fits {
+            fits
+        } else {
+            counted
+        }
     }
 }
 
@@ -131,6 +144,10 @@ pub(crate) struct LagHistory {
     age: usize,
     /// Whether the trend has stood out from the noise at the present load. It then holds until it points the other way.
     is_confirmed: bool,
+    /// The latest samples in a row at whose end records have waited.
+    waited: usize,
+    /// The time that the consumer needs for a record.
+    record_us: Micros,
     /// The time for which records have waited, and none was finished.
     idle_us: Micros,
     is_stalled: bool,
@@ -160,6 +177,8 @@ impl LagHistory {
         self.samples.push_front(Sample { own, total });
         self.window = (self.window + 1).min(self.samples.len());
         self.age += 1;
+        self.waited = if waiting > 0 { self.waited + 1 } else { 0 };
+        self.record_us = tolerance.record_us;
         self.idle_us = if waiting > 0 && own.finished == 0 {
             self.idle_us + SAMPLE_US
         } else {
@@ -271,21 +290,38 @@ impl LagHistory {
 
     /// Returns the rates and the trend. `waiting` and `is_read` are the present state, which can be newer than the samples.
     pub(crate) fn rates(&self, waiting: u64, is_read: bool) -> Rates {
-        let samples = self.window.max(1);
-        let mut flow = self.own(samples);
-        // The average would take seconds to fall to 0.
-        if !is_read || self.is_stalled {
-            flow.finished = 0;
-        }
-        let per_s = |records: i32| f64::from(records.max(0)) * SECOND as f64 / (samples as Micros * SAMPLE_US) as f64;
+        let flow_of = |samples| {
+            let mut flow = self.own(samples);
+            // The average would take seconds to fall to 0.
+            if !is_read || self.is_stalled {
+                flow.finished = 0;
+            }
+            flow
+        };
+        let mut samples = self.window.max(1);
+        let mut flow = flow_of(samples);
         let trend = self.trend.map(|trend| match trend {
             LagTrend::Grows if self.has_grown(flow) => trend,
             LagTrend::Drains if flow.growth() < 0.0 && self.has_moved_lately(-1.0, flow.finished) => trend,
             _ => LagTrend::Stays,
         });
+        // The rates of a backlog leave out the time before it, in which the consumer had time to spare. It began
+        // somewhere in its first sample.
+        let busy = self.waited.saturating_sub(1);
+        if trend.is_some() && (1..samples).contains(&busy) && flow_of(busy).growth() * flow.growth() > 0.0 {
+            samples = busy;
+            flow = flow_of(busy);
+        }
+        let time_us = samples as Micros * SAMPLE_US;
+        let per_s = |records: f64| records.max(0.0) * SECOND as f64 / time_us as f64;
+        let finished = if trend == Some(LagTrend::Grows) && samples <= busy {
+            flow.finished_when_overloaded(time_us, self.record_us)
+        } else {
+            flow.finished.into()
+        };
         Rates {
-            in_per_s: per_s(flow.arrived),
-            out_per_s: per_s(flow.finished),
+            in_per_s: per_s(flow.arrived.into()),
+            out_per_s: per_s(finished),
             trend: if waiting > 0 { trend } else { None },
             is_stalled: self.is_stalled && waiting > 0,
         }

@@ -97,7 +97,7 @@ fn busiest_key(sheet: &Sheet, flow: &Flow) -> Option<String> {
 
 /// Returns the tooltip of a partition's strip: its rate, its backlog and its symptoms.
 pub(super) fn partition(row: &Row) -> String {
-    let rate = rate_text(row.partition.sent_per_s.into());
+    let rate = rate_text(row.partition.progress.rates.in_per_s);
     let mut text = format!(
         "P{}: {rate} come, {} waiting",
         row.partition.index,

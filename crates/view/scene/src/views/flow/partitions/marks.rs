@@ -261,15 +261,18 @@ fn name_symptom(sheet: &mut Sheet, flow: &Flow, row: &Row) {
         return above(sheet, row, x, ink, &[symptom.kind.label().to_owned()]);
     }
 
-    // The rate in stands above the lag, and the rate out below it.
-    let rate_y = row.strip.rect.y - 0.7 * sheet.font;
-    for (rate, direction, y) in [
-        (rates.in_per_s, "in", rate_y),
-        (rates.out_per_s, "out", row.strip.rect.bottom() + 0.75 * sheet.font),
-    ] {
-        let label = sheet.text(right, y, ink, format!("{} {direction}", rate_text(rate)));
-        sheet.caption(CaptionStyle::Patched, [label.strong().end()]);
-    }
+    // The rate in stands above the lag, and the rate out below it. Where there is no space below, both stand above.
+    let label = |y: f64, rate: f64, direction: &str| {
+        let text = format!("{} {direction}", rate_text(rate));
+        sheet.text(right, y, ink, text).strong().end()
+    };
+    let above_y = row.strip.rect.y - 0.7 * sheet.font;
+    let rate_in = label(above_y, rates.in_per_s, "in");
+    let rate_out = label(row.strip.rect.bottom() + 0.75 * sheet.font, rates.out_per_s, "out");
+    let out_above = rate_out.clone().at(right, above_y);
+    let in_beside = rate_in.clone().at(out_above.bounds().x - 1.2 * sheet.font, above_y);
+    sheet.caption(CaptionStyle::Patched, [rate_out, out_above]);
+    sheet.caption(CaptionStyle::Patched, [rate_in, in_beside]);
 }
 
 /// Writes the first of `texts` that fits above the strip, from `x` on.

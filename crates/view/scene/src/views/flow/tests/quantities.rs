@@ -46,6 +46,16 @@ fn nothing_leaves_a_partition_without_a_reader() {
 }
 
 #[test]
+fn a_phone_has_both_rates_of_the_last_partition() {
+    let playback = open_step("hot-partition", 3, 15_500_000);
+    for height in [198.0, 240.0, 280.0, 320.0] {
+        let picture = drawing(&playback, ViewId::Flow, (390.0, height));
+        assert_eq!(numbers(&picture, "/s in").len(), 1, "{height}");
+        assert_eq!(numbers(&picture, "/s out"), [16], "{height}");
+    }
+}
+
+#[test]
 fn the_rate_into_a_hot_partition_stands_against_the_rate_out() {
     let playback = open_step("hot-partition", 2, 15 * SECOND);
     let picture = picture(&playback);
