@@ -43,6 +43,7 @@ mod stream_cache;
 mod tiered_storage;
 mod tool_fields;
 mod traces;
+mod traffic_streams;
 mod truncated_restore;
 mod under_pressure;
 mod upgrades;

@@ -25,7 +25,8 @@ impl<'a, 'w> AppCtx<'a, 'w> {
         let record = &Record { subject, ..*record };
         let value = record.value.map(|value| self.dictionary().value_text(value));
         let failures = value.map_or(0, |value| self.downstream.failures_of(value));
-        self.downstream.attempt(record, first_at, failures, self.node.random)
+        self.downstream
+            .attempt(record, first_at, failures, self.node.dictionary, self.node.random)
     }
 }
 

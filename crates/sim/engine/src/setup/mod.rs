@@ -50,7 +50,7 @@ pub use validate::{
 };
 
 use crate::apps::systems::SystemsConfig;
-use crate::base::{BrokerId, BrokerIds, GroupIndex, Micros, TopicIndex, config};
+use crate::base::{BrokerId, BrokerIds, GroupIndex, Micros, Random, TopicIndex, config};
 use crate::client::share_consumer::ShareConsumerConfig;
 use crate::command::Command;
 use crate::node::Bug;
@@ -145,6 +145,11 @@ config! {
         /// client, however long its program takes to start. That is for partitura serve.
         #[setting(1990, script.start, Run, Choice(&["run", "first-write"]), label("start of the script"))]
         pub script_waits_for_write: bool = false,
+        /// Where the random numbers of the traffic come from. With own, the arrivals, the keys and the salts each have a
+        /// stream of their own, and a transient failure depends only on its record and its attempt. Two runs then get
+        /// the same traffic, whatever else differs. With shared, the clients draw from the same stream.
+        #[setting(1995, traffic.random, Run, Choice(&["shared", "own"]), label("random streams of the traffic"))]
+        pub has_own_traffic_streams: bool = false,
         /// Whether real clients can connect.
         pub serves_clients: bool = false,
         /// The wall-clock time at which the run starts, in ms since 1970. The timestamps of real clients depend on it.
@@ -166,6 +171,12 @@ impl Setup {
         setup.topics.clear();
         setup.topics.add(topic);
         setup
+    }
+
+    /// Returns the seed from which a part of the traffic derives its own random streams; `None` if it has none.
+    pub(crate) fn traffic_seed(&self, part: &str) -> Option<u64> {
+        self.has_own_traffic_streams
+            .then(|| Random::named(self.seed, part).bits())
     }
 
     /// Returns the feature levels with which the cluster is formatted at the start.

@@ -69,6 +69,11 @@ pub struct Storm {
     pub until_us: Micros,
 }
 
+/// Gives the traffic of every fourth storm its own random streams, as a comparison does.
+fn draw_traffic_streams(setup: &mut Setup) {
+    setup.has_own_traffic_streams = setup.seed % 4 == 1;
+}
+
 impl Storm {
     /// The time that a cluster gets to recover after the faults end.
     pub const RECOVERY_TIMEOUT_US: Micros = 60_000_000;
@@ -89,6 +94,7 @@ impl Storm {
     /// Generates the storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
         let mut storm = draw::storm(seed, false);
+        draw_traffic_streams(&mut storm.calm_setup);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
         redeployments::kill_producers(&mut storm);
@@ -128,6 +134,7 @@ impl Storm {
         let mut storm = draw::storm(seed, true);
         retry_topics::add_failures(&mut storm);
         retry_topics::add_lasting_damage(&mut storm);
+        draw_traffic_streams(&mut storm.calm_setup);
         pacing::add(&mut storm.calm_setup);
         redeployments::add(&mut storm);
         redeployments::kill_producers(&mut storm);

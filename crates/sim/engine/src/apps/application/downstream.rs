@@ -1,8 +1,9 @@
 //! The external systems of a consumer group: the service that its application calls, the sink that it writes to, and
 //! the store of keys in retry.
 
+use super::transient_failures::TransientFailures;
 use super::{HandledRecords, KeysInRetry, Poison, Sink, SinkLock, SinkMetrics};
-use crate::base::{KeyId, Micros, Offset, PartitionId, Random, ShortMap, config, grown};
+use crate::base::{Dictionary, KeyId, Micros, Offset, PartitionId, Random, ShortMap, config, grown};
 use crate::log::{FailureWhy, Record};
 
 /// Result of an attempt to process a record.
@@ -102,6 +103,8 @@ pub(crate) struct Downstream {
     poison_offsets: Vec<(u16, Offset, bool)>,
     /// How often the service has failed for each record with a failing value that has not succeeded yet.
     failures: ShortMap<(PartitionId, Offset), u32>,
+    /// `None` if the consumers draw the random failures from their nodes' streams.
+    transient_failures: Option<TransientFailures>,
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
     /// The records that the application has handled, in all partitions that it reads.
@@ -116,10 +119,11 @@ pub(crate) struct Downstream {
 
 impl Downstream {
     /// Creates the downstream systems without poison pills. Those are [set](Downstream::set_poison) separately, because
-    /// they refer to subjects.
-    pub(crate) fn new(config: &DownstreamConfig) -> Self {
+    /// they refer to subjects. `traffic_seed` is the [seed](crate::setup::Setup::traffic_seed) of the random failures.
+    pub(crate) fn new(config: &DownstreamConfig, traffic_seed: Option<u64>) -> Self {
         Self {
             config: config.clone(),
+            transient_failures: traffic_seed.map(TransientFailures::new),
             ..Self::default()
         }
     }
@@ -155,6 +159,7 @@ impl Downstream {
         record: &Record,
         first_at: (PartitionId, Offset),
         failures: u32,
+        dictionary: &Dictionary,
         random: &mut Random,
     ) -> AttemptOutcome {
         if let Some(kills_process) = self.poison_kills(record, first_at) {
@@ -172,7 +177,12 @@ impl Downstream {
             return AttemptOutcome::Failed(FailureWhy::Transient);
         }
         let failure_percent = u32::from(self.config.failure_percent);
-        if failure_percent > 0 && random.below(100) < failure_percent {
+        let fails = match &mut self.transient_failures {
+            _ if failure_percent == 0 => false,
+            Some(own) => own.fails(first_at.0.topic, record.id(), failure_percent, dictionary),
+            None => random.below(100) < failure_percent,
+        };
+        if fails {
             return AttemptOutcome::Failed(FailureWhy::Transient);
         }
         self.failures.remove(&first_at);

@@ -20,6 +20,7 @@ mod sink;
 mod sink_lock;
 mod slow_records;
 mod stream;
+mod transient_failures;
 
 pub use crate::local_call::Destination;
 pub(crate) use config::application_settings;

@@ -5,7 +5,9 @@ mod limits;
 mod records;
 
 use crate::apps::command::AppCommand;
-use crate::apps::workload::{Interval, KeyGenerator, KeySampler, SourceKind, Subjects, TimestampRule, Workload};
+use crate::apps::workload::{
+    Interval, KeyGenerator, KeySampler, SourceKind, Subjects, TimestampRule, TrafficStreams, Workload,
+};
 use crate::base::{EventId, KeyId, Micros, NodeId, ValueId};
 use crate::client::producer::{Caller, Producer};
 use crate::log::{Record, Timestamp};
@@ -46,6 +48,7 @@ pub struct GeneratedRecord {
 pub(crate) struct ProducerApp {
     source: Option<(Arc<KeySampler>, Interval)>,
     keying: KeyGenerator,
+    streams: TrafficStreams,
     /// The rule for record timestamps, if the application sets them itself.
     timestamps: Option<TimestampRule>,
     kind: SourceKind,
@@ -87,12 +90,14 @@ impl ProducerApp {
         &mut self,
         (workload, index): (&Workload, usize),
         keying: KeyGenerator,
+        streams: TrafficStreams,
         limits: &[(KeyId, u32)],
         listed: Vec<(Micros, ListedRecord)>,
     ) {
         self.kind = workload.source;
         self.value_bytes = workload.value_bytes;
         self.keying = keying;
+        self.streams = streams;
         self.timestamps = workload.timestamp_rule(index);
         self.awaits_answers = workload.awaits_answers;
         self.listed = listed.into();
@@ -148,7 +153,7 @@ impl ProducerApp {
                 // A user's record goes through the application's key rule, such as salting, unless its partition is
                 // given. If that rule sends no keys, the record keeps the user's key.
                 let key = match key {
-                    Some(key) if partition.is_none() => self.keying.key(key, ctx.now(), ctx.random()).or(Some(key)),
+                    Some(key) if partition.is_none() => self.draw_key(key, ctx).or(Some(key)),
                     _ => key,
                 };
                 let mut pending = records::with_text(key, subject, value, ctx);
@@ -229,7 +234,7 @@ impl Caller for ProducerApp {
     }
 
     fn on_unblocked(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
-        if self.kind == SourceKind::Waits {
+        if self.pauses_arrivals() {
             self.schedule_arrivals(ctx);
         }
         self.release_limited(producer, ctx);

@@ -1,7 +1,7 @@
 //! Generates the records of a producer's application: their timing and their content.
 
 use super::{GeneratedRecord, ProducerApp};
-use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects};
+use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects, TrafficDraw};
 use crate::base::{KeyId, Micros, ValueId};
 use crate::client::producer::{PendingSend, Producer};
 use crate::log::Record;
@@ -31,7 +31,20 @@ impl ProducerApp {
 
     /// Returns whether the source is paused because `send()` blocks.
     fn is_source_paused(&self, producer: &Producer) -> bool {
-        self.kind == SourceKind::Waits && producer.is_blocked()
+        self.pauses_arrivals() && producer.is_blocked()
+    }
+
+    /// Whether the schedule of arrivals stops while `send()` blocks. With streams of its own, a source that waits skips
+    /// the arrivals instead, so that the later ones do not depend on how long it has waited.
+    pub(super) fn pauses_arrivals(&self) -> bool {
+        self.kind == SourceKind::Waits && !self.streams.are_own()
+    }
+
+    /// Derives the key of a record about `subject`.
+    #[inline(always)]
+    pub(super) fn draw_key(&mut self, subject: KeyId, ctx: &mut Ctx) -> Option<KeyId> {
+        self.keying
+            .key(subject, ctx.now(), self.streams.of(TrafficDraw::Salt, ctx.random()))
     }
 
     /// Restarts the schedule of arrivals at the current time.
@@ -51,7 +64,7 @@ impl ProducerApp {
             return None;
         }
         let (_, interval) = self.source.as_ref()?;
-        self.next_ns += interval.draw_ns(ctx.random());
+        self.next_ns += interval.draw_ns(self.streams.of(TrafficDraw::Arrival, ctx.random()));
         Some(((self.next_ns / 1000).max(ctx.now()), self.schedule))
     }
 
@@ -76,9 +89,9 @@ impl ProducerApp {
             return None;
         }
         let (sampler, _) = self.source.as_ref()?;
-        let subject = sampler.draw(ctx.random());
+        let subject = sampler.draw(self.streams.of(TrafficDraw::Subject, ctx.random()));
         let record = Record {
-            key: self.keying.key(subject, ctx.now(), ctx.random()),
+            key: self.draw_key(subject, ctx),
             subject,
             // `send_inlined` assigns the sequence number.
             sequence: 0,
@@ -86,7 +99,10 @@ impl ProducerApp {
             value_bytes: self.value_bytes,
             timestamp_delta_us: 0,
         };
-        self.send_inlined(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
+        let is_skipped = self.streams.are_own() && self.kind == SourceKind::Waits && producer.is_blocked();
+        if !is_skipped {
+            self.send_inlined(PendingSend::new(record, ctx.cause()), producer, subjects, ctx);
+        }
         // A source that waits for `send()` generates nothing while that call blocks.
         let next = if self.is_source_paused(producer) {
             None
@@ -103,7 +119,7 @@ impl ProducerApp {
             return;
         }
         while let Some((_, listed)) = self.listed.pop_front_if(|(at, _)| *at <= ctx.now()) {
-            let key = self.keying.key(listed.subject, ctx.now(), ctx.random());
+            let key = self.draw_key(listed.subject, ctx);
             let mut pending = with_text(key, listed.subject, Some(listed.value), ctx);
             pending.timestamp = listed.timestamp;
             self.send(pending, producer, subjects, ctx);
@@ -159,7 +175,7 @@ impl ProducerApp {
         if pending.timestamp.is_none()
             && let Some(rule) = self.timestamps
         {
-            pending.timestamp = Some(rule.draw(ctx.now(), ctx.random()));
+            pending.timestamp = Some(rule.draw(ctx.now(), self.streams.of(TrafficDraw::Lateness, ctx.random())));
         }
         self.capture(&pending, ctx);
         // The record goes only to the other brokers, such as RabbitMQ.

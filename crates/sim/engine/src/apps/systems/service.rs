@@ -2,7 +2,7 @@
 
 use super::writer::{SystemClient, SystemProducer, keyed};
 use super::{ServiceWrites, SystemsConfig};
-use crate::apps::workload::Subjects;
+use crate::apps::workload::{Subjects, TrafficDraw, TrafficStreams};
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
 use crate::log::Record;
 use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
@@ -27,6 +27,7 @@ pub struct Service {
     schema: Schema,
     /// The sequence numbers of the requests. Requests come from outside, so a crash does not reset them.
     subjects: Subjects,
+    streams: TrafficStreams,
     failed: u64,
     memory: Memory,
 }
@@ -64,6 +65,7 @@ impl Service {
         client: SystemClient,
         config: &SystemsConfig,
         (keys, value_bytes): (Vec<KeyId>, u32),
+        streams: TrafficStreams,
         schema_values: Vec<ValueId>,
     ) -> Self {
         Self {
@@ -77,6 +79,7 @@ impl Service {
             rate: config.service_rate,
             schema: config.schema,
             subjects: Subjects::default(),
+            streams,
             failed: 0,
         }
     }
@@ -151,7 +154,8 @@ impl Service {
         if self.keys.is_empty() || self.rate == 0 {
             return;
         }
-        let subject = self.keys[ctx.random().below(self.keys.len() as u32) as usize];
+        let random = self.streams.of(TrafficDraw::Subject, ctx.random());
+        let subject = self.keys[random.below(self.keys.len() as u32) as usize];
         let sequence = self.subjects.next(subject);
         // A request comes from outside, so it has no cause in the trace.
         ctx.set_cause(0);

@@ -5,6 +5,7 @@ mod key_rule;
 mod keys;
 mod shares;
 mod source;
+mod streams;
 mod subjects;
 
 pub use clock::ProducerClock;
@@ -15,6 +16,7 @@ pub(crate) use keys::KeySampler;
 pub use keys::{KeyDistribution, ZipfExponent};
 pub use source::{Burst, ListedEvent, Rate, SendLimit, SourceKind, SubjectRouting};
 pub(crate) use source::{Interval, rate_settings};
+pub(crate) use streams::{TrafficDraw, TrafficStreams};
 pub(crate) use subjects::Subjects;
 
 use crate::base::{Micros, config};

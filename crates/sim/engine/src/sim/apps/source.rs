@@ -3,7 +3,9 @@
 
 use crate::apps::command::AppCommand;
 use crate::apps::producer_app::ListedRecord;
-use crate::apps::workload::{Burst, KeyDistribution, KeyGenerator, KeyRule, KeySampler, Rate, SendLimit, Subjects};
+use crate::apps::workload::{
+    Burst, KeyDistribution, KeyGenerator, KeyRule, KeySampler, Rate, SendLimit, Subjects, TrafficStreams,
+};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId, TopicIndex};
 use crate::command::CommandFact;
 use crate::log::timestamp_from_millis;
@@ -183,7 +185,15 @@ impl World {
         for (index, (number, mut listed)) in setup.producers_of(topic).zip(listed_by_producer).enumerate() {
             let application = &mut self.nodes.producer_apps[usize::from(number) - 1];
             sort_by_key(&mut listed, |(at, _)| *at);
-            application.configure((workload, index), self.sources[topic].keying.clone(), &limits, listed);
+            // A producer's number depends on the other topics, so it is not part of the name.
+            let streams = TrafficStreams::new(setup.traffic_seed(&format!("topic {} producer {index}", topic.0)));
+            application.configure(
+                (workload, index),
+                self.sources[topic].keying.clone(),
+                streams,
+                &limits,
+                listed,
+            );
         }
     }
 

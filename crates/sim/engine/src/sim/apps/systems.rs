@@ -8,6 +8,7 @@ use crate::apps::systems::{
     CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, ServiceWrites,
     SystemClient, SystemNode,
 };
+use crate::apps::workload::TrafficStreams;
 use crate::base::{EventId, GroupIndex, KeyId, NodeId, Random, System, TopicIndex};
 use crate::client::producer::ProducerConfig;
 use crate::command::ProcessFault;
@@ -120,6 +121,7 @@ impl World {
                     client(&service_topic.name, &service_topic.producer),
                     config,
                     keys_and_value_bytes,
+                    TrafficStreams::new(self.setup.traffic_seed("service")),
                     schema_values,
                 )))
             }

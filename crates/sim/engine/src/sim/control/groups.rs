@@ -32,7 +32,8 @@ impl World {
         let group = GroupIndex(self.members.len());
         let own = &setup.groups[group];
         self.members.push(Vec::new());
-        self.downstreams.push(Downstream::new(&own.downstream));
+        let traffic_seed = setup.traffic_seed(&format!("group {} failures", group.0));
+        self.downstreams.push(Downstream::new(&own.downstream, traffic_seed));
         self.set_poison(group, &own.downstream.poison);
         for topic in setup.topics_of(group) {
             self.trace
