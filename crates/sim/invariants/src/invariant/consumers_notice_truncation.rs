@@ -121,11 +121,13 @@ impl Invariant for Rule {
                     if offset < reading.continued_at {
                         continue;
                     }
+                    // Workers also finish records from before the position was set back. The last fetch does not
+                    // tell their epoch.
                     let now = Processed {
                         offset,
                         subject,
                         sequence,
-                        epoch: reading.epoch,
+                        epoch: if offset < reading.fetched { reading.epoch } else { None },
                     };
                     let before = reading.last.replace(now);
                     // The log must still have the previous record, unless both were fetched from a log that is now

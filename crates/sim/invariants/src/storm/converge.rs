@@ -17,7 +17,7 @@ use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
-use partitura_engine::trace::Fact;
+use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, Api, OffsetSpec, PartitionState};
 use std::collections::BTreeMap;
 
@@ -136,7 +136,12 @@ pub(super) fn catch_up_waiver(focus: Focus, checker: &Checker) -> Option<Waiver>
             }
             let history = checker.history();
             let group = focus.group().name();
-            let read_again = history.script().has_interrupted(group).then_some(Waiver::ReadAgain);
+            // The script lacks the crashes with which the storm replaces a producer that has given up.
+            let is_own_crash = |event: &Event| {
+                matches!(event.fact, Fact::ProcessCrashed) && focus.application_of(event.node) == Some(focus.group)
+            };
+            let has_ended = history.script().has_interrupted(group) || focus.trace().since(0).any(is_own_crash);
+            let read_again = has_ended.then_some(Waiver::ReadAgain);
             history.topic_loss(&focus.topic().name).or(read_again)
         })
         .or_else(|| {
