@@ -148,10 +148,9 @@ impl Homework {
     }
 
     /// Stores `file` as the design for `challenge`, for a tab that has last `shown` that assignment.
-    pub fn note_design(&mut self, shown: &str, challenge: &str, file: String) {
-        let key = self.for_part(shown, challenge).map(|work| work.assignment.clone());
-        if let Some(work) = key.and_then(|key| self.0.get_mut(&key)) {
-            work.designs.insert(challenge.to_owned(), file);
-        }
+    /// Returns the design that it replaces.
+    pub fn note_design(&mut self, shown: &str, challenge: &str, file: String) -> Option<String> {
+        let key = self.for_part(shown, challenge)?.assignment.clone();
+        self.0.get_mut(&key)?.designs.insert(challenge.to_owned(), file)
     }
 }

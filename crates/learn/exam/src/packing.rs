@@ -1,8 +1,7 @@
 //! Packs a value into a string for a link: JSON, compressed with zlib, in URL-safe Base64. The zlib checksum detects
 //! corruption.
 
-use base64::Engine as _;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use partitura_run::plan::link::{decode_stream, encode_stream};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -12,7 +11,7 @@ const MAX_BYTES: usize = 500_000;
 /// Encodes a value for a link: as JSON, compressed with zlib, in URL-safe Base64.
 pub fn pack(value: &impl Serialize) -> String {
     let json = serde_json::to_vec(value).expect("invariant packs-as-json: each map has texts as keys");
-    BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec_zlib(&json, 6))
+    encode_stream(miniz_oxide::deflate::compress_to_vec_zlib(&json, 6))
 }
 
 /// Decodes the packed value at the start of `text`, or returns `None` if it is corrupt. Line breaks and quote marks
@@ -29,13 +28,6 @@ pub fn unpack_within<T: DeserializeOwned>(text: &str, max_bytes: usize) -> Optio
 }
 
 fn json_in(text: &str, max_bytes: usize) -> Option<String> {
-    let letters = text.bytes().filter(|byte| !byte.is_ascii_whitespace() && *byte != b'>');
-    let mut letters: Vec<u8> = letters
-        .take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte))
-        .take(max_bytes)
-        .collect();
-    // Fill the last group of four with zero bits, so that any length decodes. zlib ignores what follows its end.
-    letters.resize(letters.len().next_multiple_of(4), b'A');
-    let bytes = BASE64_URL_SAFE_NO_PAD.decode(letters).ok()?;
+    let bytes = decode_stream(text, max_bytes);
     String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, max_bytes).ok()?).ok()
 }

@@ -9,6 +9,7 @@ mod agree;
 mod linked_page;
 mod origin;
 mod packing;
+mod pasted;
 mod problem;
 mod read;
 mod upgrade;
@@ -17,6 +18,7 @@ mod write;
 
 pub use linked_page::{ControlUse, LinkedPage};
 pub use origin::{Origin, Task};
+pub use pasted::{cleaned, decode_stream, encode_stream};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use read::command as read_action;
 pub use upgrade::MovedLink;

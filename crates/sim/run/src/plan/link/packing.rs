@@ -1,7 +1,6 @@
 //! Packs long links: `v1z;` followed by the deflated parts in URL-safe Base64.
 
-use base64::Engine as _;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use super::pasted::{decode_stream, encode_stream};
 
 /// Maximum size of an unpacked link, in bytes. A few characters can unpack to a gigabyte.
 pub(super) const MAX_BYTES: usize = 1 << 20;
@@ -10,14 +9,12 @@ pub(super) fn pack(plain: &str) -> String {
     // Higher levels hardly make such short texts smaller.
     format!(
         "v1z;{}",
-        BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(plain.as_bytes(), 6))
+        encode_stream(miniz_oxide::deflate::compress_to_vec(plain.as_bytes(), 6))
     )
 }
 
 pub(super) fn unpack(packed: &str) -> Result<String, String> {
-    let bytes = BASE64_URL_SAFE_NO_PAD
-        .decode(packed.trim_end_matches('='))
-        .map_err(|_| DAMAGED)?;
+    let bytes = decode_stream(packed, MAX_BYTES);
     let plain = miniz_oxide::inflate::decompress_to_vec_with_limit(&bytes, MAX_BYTES).map_err(|error| {
         if error.status == miniz_oxide::inflate::TINFLStatus::HasMoreOutput {
             format!("the packed link holds more than {MAX_BYTES} bytes")

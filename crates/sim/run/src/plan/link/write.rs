@@ -89,8 +89,14 @@ pub(super) fn parts(link: &Link) -> String {
     if let Some(versus) = &link.versus {
         right(&mut text, link, versus);
     }
-    // Chats and mails would not count a final punctuation mark as part of the URL.
-    protect_end(text)
+    // Chats and mails would not count a final punctuation mark as part of the URL. The revision ends in a digit, and can
+    // stand anywhere. A link with a file has none, but is packed.
+    let has_file = link.origin.as_ref().is_some_and(|origin| origin.file.is_some());
+    if !has_file && !text.ends_with(|last: char| last.is_ascii_alphanumeric()) {
+        let revision = format!(";revision={}", link.revision);
+        return text.replacen(&revision, "", 1) + &revision;
+    }
+    text
 }
 
 /// Writes the link parts that change the left run: its settings, its actions, and its seed if that differs from the
@@ -181,13 +187,4 @@ fn seconds(at_us: Micros) -> String {
     } else {
         format!("{whole}.{rest:06}")
     }
-}
-
-/// Escapes a punctuation mark at the end, which chats and mails would not count as part of the URL.
-fn protect_end(mut text: String) -> String {
-    if let Some(last) = text.chars().next_back().filter(|c| ".,-_~/".contains(*c)) {
-        text.pop();
-        let _ = write!(text, "%{:02X}", u32::from(last));
-    }
-    text
 }

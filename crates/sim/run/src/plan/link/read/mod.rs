@@ -6,7 +6,7 @@ mod own;
 pub(super) use own::read_unpacked;
 
 use super::upgrade::{self, LinkTarget};
-use super::{Link, LinkProblem, SUMMARY, Versus, agree, packing, versus};
+use super::{Link, LinkProblem, SUMMARY, Versus, agree, packing, pasted, versus};
 use crate::ActionOrigin;
 use crate::controls::stage::StageTab;
 use crate::plan::definition::with_script;
@@ -106,8 +106,8 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
     let scenario = target.revision.scenario();
     let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
     let mut reader = LinkReader::new(&scenario);
-    let fragment = fragment.trim();
-    let fragment = reader.cut(fragment.strip_prefix('#').unwrap_or(fragment));
+    let fragment = pasted::cleaned(fragment);
+    let fragment = reader.cut(&fragment);
     if !fragment.is_empty() {
         reader.version(fragment);
     }
@@ -121,11 +121,10 @@ fn built_in_ids() -> impl Iterator<Item = &'static str> + Clone {
 /// Returns the parts of a link as plain text, decompressed if necessary. Returns an empty string for a damaged
 /// compressed link.
 pub(super) fn plain_parts(fragment: &str) -> String {
-    let fragment = fragment.trim();
-    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+    let fragment = pasted::cleaned(fragment);
     let unpacked = match fragment.split_once(';') {
         Some((version, packed)) if number_of(version).is_some() && version.ends_with('z') => packing::unpack(packed),
-        _ => Ok(fragment.to_owned()),
+        _ => Ok(fragment),
     };
     unpacked.unwrap_or_default()
 }
@@ -221,11 +220,20 @@ impl LinkReader {
                 if self.problems.len() > MAX_PROBLEMS {
                     return;
                 }
-                if let Err(message) = self.part(*part) {
+                if let Err(message) = self.part(*part)
+                    && !self.reads_unwrapped(*part)
+                {
                     self.report(LinkProblem::from_part(part.number, part.text, message));
                 }
             }
         }
+    }
+
+    /// Reads a part again without its spaces, which a chat may have added. Returns whether that has worked.
+    fn reads_unwrapped(&mut self, part: Part) -> bool {
+        let text = pasted::without_breaks(part.text);
+        // A title or a task has spaces of its own.
+        text != part.text && !own::is_task(&part) && self.part(Part { text: &text, ..part }).is_ok()
     }
 
     /// Reads one `name=value` part. `vs.` in front is for the right run of a comparison, `@time` is an action, and the

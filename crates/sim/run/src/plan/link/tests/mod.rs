@@ -47,8 +47,8 @@ fn a_link_is_readable() {
         at_us: Some(15_000_000),
         ..world_cup()
     };
-    let text = "v1;scenario=world-cup;revision=1;seed=42;partitions=8;keys=hot:60;step=3;at=15.000;@12.350=rate:500;\
-                @13.000007=send:match-7:Goal%3A%20Messi%21;@14.000=send:Fin%2E";
+    let text = "v1;scenario=world-cup;seed=42;partitions=8;keys=hot:60;step=3;at=15.000;@12.350=rate:500;\
+                @13.000007=send:match-7:Goal%3A%20Messi%21;@14.000=send:Fin.;revision=1";
     assert_eq!(link.to_fragment().unwrap(), text);
     assert_eq!(Link::parse(&format!("#{text}")), (link, Vec::new()));
 }
@@ -360,6 +360,43 @@ fn a_long_link_is_packed_and_can_be_read() {
             .all(|b| b.is_ascii_alphanumeric() || b"-_;".contains(&b))
     );
     assert_eq!(Link::parse(&fragment), (link, Vec::new()));
+}
+
+#[test]
+fn a_written_link_ends_in_a_letter_or_a_digit() {
+    let endings = [
+        "@5=send.limit:",
+        "@5=send:book:",
+        "@5=send:a_",
+        "send.limit=a:1;vs.send.limit=",
+    ];
+    let plain = endings.map(|ending| Link::parse(&format!("v1;scenario=stage;{ending}")));
+    let packed = (200..350).map(|keys| (with_keys(keys), Vec::new()));
+    for (link, problems) in plain.into_iter().chain(packed) {
+        assert_eq!(problems, []);
+        let fragment = link.to_fragment().unwrap();
+        assert!(
+            fragment.ends_with(|last: char| last.is_ascii_alphanumeric()),
+            "{fragment}"
+        );
+        assert_eq!(Link::parse(&fragment), (link, Vec::new()));
+    }
+}
+
+#[test]
+fn a_link_opens_after_a_chat_has_wrapped_it_or_added_a_full_stop() {
+    let plain = Link::parse("v1;scenario=salting;partitions=8;step=2;at=15.5;room=flow;@9.25=crash:b2").0;
+    for link in [plain, with_keys(300)] {
+        let fragment = link.to_fragment().unwrap();
+        let opened = (link, Vec::new());
+        assert_eq!(Link::parse(&format!("#{fragment}.")), opened);
+        for at in 1..fragment.len().min(100) {
+            for gap in ["\r\n", "%20"] {
+                let wrapped = format!("{}{gap}{}", &fragment[..at], &fragment[at..]);
+                assert_eq!(Link::parse(&wrapped), opened, "{wrapped}");
+            }
+        }
+    }
 }
 
 #[test]

@@ -186,6 +186,7 @@ proptest! {
     fn every_link_is_read_as_it_was_written(link in any_link()) {
         let fragment = link.to_fragment().unwrap();
         prop_assert!(fragment.is_ascii());
+        prop_assert!(fragment.ends_with(|last: char| last.is_ascii_alphanumeric()));
         prop_assert_eq!(Link::parse(&fragment), (link, Vec::new()));
     }
 
