@@ -9,7 +9,7 @@ use crate::context::{Pace, RunContext, use_run};
 use crate::worker::{self, JobWorker, spawn_until_dropped};
 use futures::future::try_join;
 use partitura_engine::base::Micros;
-use partitura_format::{clock_s, time_exact};
+use partitura_format::{clock_s, grouped, time_exact};
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::stage::{Fix, FixOutcome, FixTable, StageTab};
 use partitura_run::derived::symptom::SymptomKind;
@@ -55,11 +55,10 @@ pub fn FixesTable() -> Html {
             .pressed(*played == Some(fix))
             .on(play)
             .text(fix.row());
-        let trend = outcome.trend();
         TableRow::new([
             TableCell::heading(name),
             TableCell::count(outcome.lag),
-            TableCell::new(trend).class(trend),
+            TableCell::new(outcome.trend.to_string()).class(outcome.trend.word()),
             TableCell::count(outcome.out_of_order),
             TableCell::count(outcome.partitions),
             TableCell::count(outcome.at_source),
@@ -77,6 +76,7 @@ pub fn FixesTable() -> Html {
         Some(Ok(FixTable {
             key,
             overload,
+            out_of_order_before,
             outcomes,
         })) => {
             let head = headings([
@@ -87,8 +87,12 @@ pub fn FixesTable() -> Html {
                 "Partitions for a total",
                 "Waiting at source",
             ]);
+            let earlier = match *out_of_order_before {
+                0 => String::new(),
+                count => format!(", when {} had been out of order", grouped(count)),
+            };
             let method = format!(
-                "Each is played for {} from {}. Press one to watch it.",
+                "Each is played for {} from {}{earlier}. The trend is where it leads. Press one to watch it.",
                 time_exact(Fix::PLAYED_US),
                 clock_s(at_us)
             );

@@ -25,13 +25,14 @@ async function arrived(page, fragment, clock) {
 
 test("Compare shows the same run twice, and one setting makes them differ", async ({ page }) => {
   await arrived(page, `${plan};at=10.000`, "00:10.000");
-  const before = await id(page, "digest").innerText();
   await id(page, "compare").click();
   await page.getByRole("menuitem", { name: /^Another setting/ }).click();
   await arrive(page);
+  await expect(id(page, "toast")).toContainText("This is a new run, so that both sides get the same records");
+  const before = await digest(page, "left");
   await expect(id(page, "pair")).toBeVisible();
   await expect(id(page, "title-right")).toHaveText("the same so far");
-  for (const name of ["left", "right"]) await expect(side(page, name)).toHaveAttribute("data-digest", before);
+  await expect(side(page, "right")).toHaveAttribute("data-digest", before);
 
   await set(page, "partitions", 12);
   await expect(id(page, "toast")).toContainText("the right one with partitions 12");

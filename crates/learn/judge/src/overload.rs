@@ -11,6 +11,7 @@ use partitura_engine::setup::Commit;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::{counted, grouped, listed, time_exact};
 use partitura_lesson::challenge::ChallengeDatabase;
+use partitura_run::derived::capacity::ConsumerCapacity;
 use partitura_run::derived::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
@@ -222,8 +223,7 @@ fn excess(path: &DeliveryPath, focus: Focus, partition: u16, rates: &[f64]) -> O
         partition,
         consumer,
         consumers: setup.consumers.into(),
-        // The capacity of one thread and the three loads are all in records per second.
-        capacity: 1e6 / setup.record_us().max(1) as f64,
+        capacity: ConsumerCapacity::new(setup.record_us().max(1), &setup.application)?,
         of_partition: rate_of(partition),
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),

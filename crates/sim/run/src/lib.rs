@@ -304,6 +304,13 @@ impl Run {
         Ok(())
     }
 
+    /// Suppresses the scenario's remaining commands as an action would, but without one.
+    fn hold_script_now(&mut self) -> Result<(), String> {
+        self.settle();
+        self.travel.forget_from(self.now());
+        self.hold_script()
+    }
+
     fn insert(&mut self, command: Command, origin: ActionOrigin) -> Result<(), String> {
         let action = Action {
             at_us: self.now(),
@@ -325,7 +332,7 @@ impl Run {
             return Ok(RunChange::Live);
         }
         let mut plan = if is_design {
-            self.plan.only_settings()
+            self.plan.only_settings().with_streams_of(&self.setup)
         } else {
             self.plan.clone()
         };

@@ -241,7 +241,7 @@ fn a_link_opens_the_same_moment_of_the_same_run() {
 fn compared(name: &'static str, value: &str) -> Playback {
     let mut playback = Playback::new(run());
     watch(&mut playback);
-    assert_eq!(playback.execute(Intent::Compare(None)), IntentOutcome::Done);
+    playback.execute(Intent::Compare(None));
     playback.execute(Intent::Set(Setting::named(name).unwrap(), value.to_owned()));
     watch(&mut playback);
     playback
@@ -249,6 +249,40 @@ fn compared(name: &'static str, value: &str) -> Playback {
 
 fn on_right(playback: &Playback) -> &Run {
     playback.runs().right.as_ref().unwrap()
+}
+
+#[test]
+fn a_new_comparison_gives_both_sides_the_same_records() {
+    let (link, _) = Link::parse("v1;scenario=stage;revision=1;seed=42;rate=4;at=24.996;@9.984=crash:b3");
+    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, link.at_us);
+    let outcome = playback.execute(Intent::Compare(None));
+    assert!(matches!(outcome, IntentOutcome::Said(text) if text.starts_with("This is a new run")));
+    playback.execute(Intent::Set(Setting::ACKS, "1".to_owned()));
+    watch(&mut playback);
+    let sent = |run: &Run| Vec::from_iter(run.focus().ledger_by_partition().iter().map(|one| one.sent));
+    assert!(sent(playback.run()).iter().sum::<u64>() > 80);
+    assert_eq!(sent(playback.run()), sent(on_right(&playback)));
+
+    playback.execute(Intent::Forget);
+    assert!(on_right(&playback).setup().has_own_traffic_streams);
+    playback.execute(Intent::Keep(Side::Left));
+    assert_eq!(playback.execute(Intent::Compare(None)), IntentOutcome::Done);
+}
+
+#[test]
+fn a_comparison_leaves_the_design_of_a_challenge_as_it_is() {
+    let (link, _) = Link::parse("v1;scenario=ad-clicks;partitions=4");
+    let design = link.plan(link.lesson());
+    let mut playback = Playback::new(Run::open(design.clone()).unwrap());
+    playback.execute(Intent::Compare(None));
+    playback.execute(Intent::Set(Setting::PARTITIONS, "8".to_owned()));
+    assert!(
+        playback
+            .runs()
+            .iter()
+            .all(|(_, run)| run.setup().has_own_traffic_streams)
+    );
+    assert_eq!(playback.run().plan().only_settings(), design);
 }
 
 #[test]
@@ -344,8 +378,10 @@ fn the_run_that_is_kept_continues_alone() {
     assert!(!playback.is_comparing() && playback.run_number() > runs);
     assert_eq!(digest(playback.run()), right);
     let mut playback = compared("partitions", "6");
+    let left = digest(playback.run());
     playback.execute(Intent::Keep(Side::Left));
-    assert_eq!(playback.run().plan().changes(), 0);
+    assert_eq!(digest(playback.run()), left);
+    assert_eq!(playback.run().plan().changes(), 1, "only `traffic.random`");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! What is derived from a run: its summaries, its symptoms, and the causes of its events. Nothing here changes a run.
 
+pub mod capacity;
 pub mod headline;
 pub mod history;
 pub mod metric_change;

@@ -51,12 +51,31 @@ impl Plan {
         configured(&self.scenario, &self.settings, self.seed)
     }
 
-    /// Returns a plan with this plan's settings, without its actions, and with the scenario's seed.
+    /// Returns a plan with this plan's settings, without its actions, and with the scenario's seed and random streams.
     #[must_use]
     pub fn only_settings(&self) -> Self {
+        let mut settings = self.settings.clone();
+        settings.retain(|(scoped, _)| scoped.setting != Setting::TRAFFIC_RANDOM);
         Self {
-            settings: self.settings.clone(),
+            settings,
             ..Self::new(self.scenario.clone())
+        }
+    }
+
+    /// Gives the traffic its own random streams, so that another such run gets the same records at the same times.
+    #[must_use]
+    pub fn with_own_traffic_streams(mut self) -> Self {
+        self.set(Setting::TRAFFIC_RANDOM, "own")
+            .expect("invariant setting-has-the-value");
+        self
+    }
+
+    /// Returns this plan with its own random streams for the traffic, if `setup` has them.
+    pub(crate) fn with_streams_of(self, setup: &Setup) -> Self {
+        if setup.has_own_traffic_streams {
+            self.with_own_traffic_streams()
+        } else {
+            self
         }
     }
 
@@ -273,7 +292,10 @@ pub fn configured(scenario: &Scenario, settings: &[(ScopedSetting, String)], see
     setup.seed = seed;
     apply_all(settings, &mut setup)?;
     if let Some(challenge) = &scenario.challenge {
-        let mut chosen = settings.iter();
+        // Like the seed, the random streams are no part of a design.
+        let mut chosen = settings
+            .iter()
+            .filter(|(scoped, _)| scoped.setting != Setting::TRAFFIC_RANDOM);
         chosen.try_for_each(|(scoped, _)| Challenge::check_choice(scoped.setting))?;
         challenge.impose(&mut setup);
     }

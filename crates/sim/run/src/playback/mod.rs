@@ -452,7 +452,7 @@ impl Playback {
             Intent::On(on) => self.on = on,
             Intent::Alike(name, side) => return self.alike(name, side),
             Intent::Settle => self.settle(),
-            Intent::Forget => return self.change(self.on(), Run::forget, "without your changes"),
+            Intent::Forget => return self.forget(),
             Intent::StopSeeking => {
                 self.seek = None;
                 self.player.set_playing(false);

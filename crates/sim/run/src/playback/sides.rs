@@ -77,23 +77,46 @@ impl Playback {
         }
     }
 
-    /// Opens a second run for comparison, of `plan` or else of the same plan. Both are replayed from the start, so that
-    /// they are in step.
-    pub(super) fn compare(&mut self, plan: Option<Plan>) -> IntentOutcome {
-        let right = self.open_beside(plan.unwrap_or_else(|| self.run().plan().clone()));
-        match right {
-            Err(problem) => IntentOutcome::Refused(problem),
-            Ok(right) => {
-                let now = self.moment();
-                let playing = self.is_playing();
-                self.runs.right = Some(right);
-                // Further changes apply to the new run only.
-                self.on = TargetSides::Right;
-                self.pause_at = None;
-                self.restart();
-                self.go_to(now, playing);
-                IntentOutcome::Done
+    /// Takes back all changes. Compared runs keep their traffic, so that they still differ only in what the user chose.
+    pub(super) fn forget(&mut self) -> IntentOutcome {
+        let is_comparing = self.is_comparing();
+        let forget = |run: &mut Run| {
+            if is_comparing {
+                run.play(run.plan().unchanged().with_streams_of(run.setup()))
+            } else {
+                run.forget()
             }
+        };
+        self.change(self.on(), forget, "without your changes")
+    }
+
+    /// Opens a second run for comparison, of `plan` or else of the same plan. Both get the same traffic, and are
+    /// replayed from the start, so that they are in step.
+    pub(super) fn compare(&mut self, plan: Option<Plan>) -> IntentOutcome {
+        let now = self.moment();
+        let playing = self.is_playing();
+        let left = self.run().plan().clone().with_own_traffic_streams();
+        let is_new_run = left != *self.run().plan();
+        let right = plan.map_or_else(|| left.clone(), Plan::with_own_traffic_streams);
+        let right = match self.open_beside(right) {
+            Ok(right) => right,
+            Err(problem) => return IntentOutcome::Refused(problem),
+        };
+        if is_new_run && let Err(problem) = self.runs.left.play(left) {
+            return IntentOutcome::Refused(problem);
+        }
+
+        self.runs.right = Some(right);
+        // Further changes apply to the new run only.
+        self.on = TargetSides::Right;
+        self.pause_at = None;
+        self.restart();
+        self.go_to(now, playing);
+        if is_new_run {
+            let notice = "This is a new run, so that both sides get the same records. Undo brings yours back.";
+            IntentOutcome::Said(notice.to_owned())
+        } else {
+            IntentOutcome::Done
         }
     }
 

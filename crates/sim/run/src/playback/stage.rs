@@ -136,7 +136,8 @@ impl Playback {
         Some((plan, from_us + 1))
     }
 
-    /// Goes back to the moment of the table, and plays on with `fix` in place of all that was done since.
+    /// Goes back to the moment of the table, and plays on with `fix` in place of all that was done since. It stops where
+    /// the table has measured the fix.
     pub(super) fn play_fix(&mut self, fix: Fix) -> IntentOutcome {
         let Some((plan, at_us)) = self.before_fixes() else {
             return IntentOutcome::Done;
@@ -146,11 +147,16 @@ impl Playback {
         self.go_to(at_us, true);
         self.advance_to(at_us, || true);
         self.arrive_soon();
-        match fix.change(self.run()) {
+        let outcome = match fix.change(self.run()) {
             Ok(Some(change)) => self.adjust(&change),
             Ok(None) => IntentOutcome::Done,
-            Err(problem) => IntentOutcome::Refused(problem),
+            Err(problem) => return IntentOutcome::Refused(problem),
+        };
+        if let Err(problem) = self.runs.left.hold_script_now() {
+            return IntentOutcome::Refused(problem);
         }
+        self.pause_at = Some(at_us + Fix::PLAYED_US);
+        outcome
     }
 
     /// The milestone at which the stage has stopped, until the run goes on or is changed.

@@ -85,8 +85,11 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
 
 /// Formats the first `NAMED` settings that the user chose for the whole run as a title. Long values are shortened.
 fn chosen(run: &Run) -> String {
-    let settings = &run.plan().settings;
-    let named = settings.iter().take(NAMED);
+    let settings = run.plan().settings.iter();
+    // The comparison itself has set the random streams.
+    let named = settings
+        .filter(|(scoped, _)| scoped.setting != Setting::TRAFFIC_RANDOM)
+        .take(NAMED);
     let named: Vec<String> = named
         .map(|(scoped, value)| {
             let of = scoped.of.as_ref().map_or(String::new(), |name| format!("{name}/"));

@@ -98,7 +98,7 @@ pub fn fixes_as_text(outcomes: &[FixOutcome]) -> String {
         format!(
             "{}\t{lag}\t{}\t{out_of_order}\t{partitions}\t{at_source}\n",
             one.fix.row(),
-            one.trend()
+            one.trend
         )
     };
     let head = "Fix\tLag\tTrend\tOut of order\tPartitions for a total\tWaiting at source\n".to_owned();

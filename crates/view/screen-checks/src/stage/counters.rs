@@ -18,6 +18,8 @@ pub(super) struct Tally {
     /// Each acknowledged record, and whether a broker has said so. With `acks=0`, it may still be on its way.
     acknowledged: Vec<(RecordId, bool)>,
     refused: u64,
+    /// The records that retention or compaction has removed from any replica. A log that is lost cannot tell any more.
+    removed: u64,
     /// How many records about each subject were processed, and the highest sequence among them.
     processed: BTreeMap<KeyId, (u64, u32)>,
     out_of_order: u64,
@@ -51,6 +53,11 @@ impl Tally {
                 self.acknowledged.extend(batch.iter().map(|id| (*id, base_offset > 0)));
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => self.refused += u64::from(records),
+            Fact::LogCleaned { partition, records, .. } | Fact::SegmentsDeleted { partition, records, .. }
+                if Some(partition.topic) == focus.topic_id() =>
+            {
+                self.removed += u64::from(records);
+            }
             Fact::RecordProcessed { subject, sequence, .. } if focus.is_of_group(event) => {
                 let (count, highest) = self.processed.entry(subject).or_default();
                 *count += 1;
@@ -89,7 +96,7 @@ impl Tally {
         } else {
             missing.count() as u64
         };
-        Some(confirmed.count() as u64..=most)
+        Some((confirmed.count() as u64).saturating_sub(self.removed)..=most)
     }
 }
 

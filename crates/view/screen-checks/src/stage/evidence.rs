@@ -241,7 +241,10 @@ impl Evidence {
     fn read_lags(&self, focus: Focus) -> Vec<u64> {
         let lag = |id: PartitionId| {
             let replicas = focus.brokers().filter_map(|broker| broker.replica(id));
-            let Some(replica) = replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader())) else {
+            // After an unclean election, a former leader has a higher watermark than the log that is read.
+            let elected = leader(focus, id).and_then(|broker| focus.running_broker(broker)?.replica(id));
+            let highest = || replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader()));
+            let Some(replica) = elected.filter(|replica| replica.is_leader()).or_else(highest) else {
                 return 0;
             };
             let committed = self.commits.get(&id).copied().flatten();

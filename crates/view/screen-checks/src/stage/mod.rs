@@ -7,6 +7,7 @@
 mod badges;
 mod counters;
 mod evidence;
+mod fixes;
 mod headlines;
 mod random;
 mod sentence;

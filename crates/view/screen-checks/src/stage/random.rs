@@ -9,7 +9,7 @@ use partitura_lesson::{BUILT_IN, Scenario, link_to_current};
 use partitura_run::Run;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::preset::Preset;
-use partitura_run::controls::stage::StageTab;
+use partitura_run::controls::stage::{Fix, StageTab};
 use partitura_run::plan::free_mode::{FREE_MODE, LOADED_CLUSTER};
 use partitura_run::plan::live_change::live_commands;
 use partitura_scene::menu::{MenuAction, menu_of, more};
@@ -17,6 +17,8 @@ use partitura_scene::stage::{Control, Widget, controls};
 use partitura_scene::target::Target;
 
 const PRESSES: usize = 8;
+/// One in this many sessions ends by checking all rows of *Compare the fixes*, which takes seconds.
+const ALL_FIXES_EVERY: u64 = 20;
 /// The times between two presses: from an impatient one to one that waits for a failover.
 const GAPS_US: [Micros; 6] = [0, 200_000, 1_000_000, 2_000_000, 6_000_000, 15_000_000];
 /// The moment at which the free mode opens.
@@ -26,6 +28,7 @@ const READY_US: Micros = 4_000_000;
 pub fn play(seed: u64) -> Result<Coverage, String> {
     let mut random = Random::named(seed, "stage");
     let mut of_controls = Random::named(seed, "controls");
+    let mut of_rows = Random::named(seed, "rows");
     let mut session = open(&mut random)?;
     for _ in 0..PRESSES {
         let run = session.playback.run();
@@ -44,10 +47,16 @@ pub fn play(seed: u64) -> Result<Coverage, String> {
             if !all.is_empty()
                 && let Some(intent) = operate(pick(&mut of_controls, &all), &mut of_controls)
             {
-                session.press(intent)?;
+                match intent {
+                    Intent::CompareFixes(_) => session.compare_fixes(&[*pick(&mut of_rows, &Fix::ALL)])?,
+                    _ => session.press(intent)?,
+                }
             }
         }
         session.watch(*pick(&mut random, &GAPS_US))?;
+    }
+    if seed.is_multiple_of(ALL_FIXES_EVERY) {
+        session.compare_fixes(&Fix::ALL)?;
     }
     session.check_link()?;
     Ok(session.coverage)
@@ -76,7 +85,7 @@ fn buttons(run: &Run) -> Vec<Intent> {
 /// Returns the intent of a random use of a control; `None` if that does not act on the run.
 fn operate(control: &Control, random: &mut Random) -> Option<Intent> {
     const NAMES: [&str; 6] = ["clicks", "nike-lebron", "P1", "a,b:c=d", "pill", "Zoë 7"];
-    let intent = match control.widget.clone() {
+    match control.widget.clone() {
         Widget::Button(intent) | Widget::Switch { toggle: intent, .. } => intent,
         Widget::Choice(options) => Some(pick(random, &options).2.clone()),
         Widget::Stepper { less, more, set, .. } => match set.filter(|_| random.below(2) == 0) {
@@ -86,8 +95,7 @@ fn operate(control: &Control, random: &mut Random) -> Option<Intent> {
         Widget::Slider { max, set, .. } => Some(set(random.below(max + 1))),
         Widget::Name { set, .. } => Some(set((*pick(random, &NAMES)).to_owned())),
         Widget::Menu(_) => None,
-    };
-    intent.filter(|intent| !matches!(intent, Intent::CompareFixes(_)))
+    }
 }
 
 /// Returns the enabled entries that act on the run, from the context menus of the views *Flow* and *Brokers* and their

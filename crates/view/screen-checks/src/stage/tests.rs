@@ -5,8 +5,10 @@ use partitura_engine::base::{BrokerId, Micros, SECOND};
 use partitura_engine::observe::LagTrend;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
+use partitura_run::Run;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::preset::Preset::{self, *};
+use partitura_run::controls::stage::{Fix, FixTrend};
 use partitura_run::plan::free_mode::LOADED_CLUSTER;
 use rayon::prelude::*;
 
@@ -62,6 +64,35 @@ fn play_pair(first: Preset, second: Preset, gap_us: Micros) -> Result<bool, Stri
         }
     }
     Ok(false)
+}
+
+#[test]
+fn a_lag_is_recounted_in_the_log_of_an_unclean_leader() {
+    let link = "v1;scenario=stage;partitions=1;rate=100;min.insync.replicas=1;unclean.leader.election.enable=true;\
+                replication.factor=2;replica.assignment=1:2;@5=crash:b2;@30=crash:b1;@30=start:b2;@30=consumers:0";
+    let mut session = Session::open(link, 40 * SECOND).unwrap();
+    let lag = session.evidence.lag(0);
+    session.advance_to(45 * SECOND);
+    assert!(session.evidence.lag(0) > lag + 400);
+}
+
+#[test]
+fn records_that_were_compacted_before_their_disk_was_lost_are_not_recounted_as_lost() {
+    let link = "v1;scenario=user-profiles;revision=1;seed=1;step=4;@43.7=hold-script;@43.7=rate:220;@43.7=keys:hot:80;\
+                @49.7=crash:b1;@64.9=lose-disk:b2;@70.9=start:b2;@76.9=start:b1;@76.9=start:b3";
+    let mut session = Session::open(link, 80_400_000).unwrap();
+    assert!(session.evidence.tally.lost(session.playback.run().focus()).is_some());
+    session.check_counters().unwrap();
+}
+
+#[test]
+fn a_row_of_fixes_is_checked_against_its_own_run() {
+    let mut session = after(&[(HotKey, 8)]);
+    session.compare_fixes(&[Fix::MorePartitions]).unwrap();
+    let mut run = Run::open(session.playback.run().plan().clone()).unwrap();
+    run.advance_to(session.now(), || true);
+    let problem = super::fixes::check_trend(run, &FixTrend::Drains).unwrap_err();
+    assert!(problem.starts_with("says “drains”, but the lag"), "{problem}");
 }
 
 #[test]

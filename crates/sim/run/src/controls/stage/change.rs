@@ -1,7 +1,8 @@
 //! What the controls of the stage do to a run: commands for the running system, or else a new run.
 
 use super::StageTab;
-use super::keys::{self, KeyLoad, NamedKey, consumer_speed};
+use super::keys::{self, KeyLoad, NamedKey};
+use crate::derived::capacity::ConsumerCapacity;
 use crate::derived::remedy::SettingChange;
 use crate::plan::live_change::live_commands;
 use crate::{Plan, Run};
@@ -10,11 +11,12 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Focus};
+use partitura_format::typed_decimal;
 
 /// The rate of a new key, and of a stream that has never had one, in records per second.
 const KEY_RATE: u32 = 3;
 const STREAM_RATE: u32 = 12;
-/// The share of a consumer's speed that a throttled key gets.
+/// The share of a consumer's capacity that a throttled key gets.
 const THROTTLED_SHARE: f64 = 0.6;
 /// The second part of a compound key, and the number of its values.
 const PART: &str = "country";
@@ -232,15 +234,16 @@ pub(crate) fn commands_for(run: &Run, values: &[(&'static Setting, &str)]) -> Re
     live_commands(run.focus(), &new)
 }
 
-/// Reads a backoff in seconds, or with its unit: `2`, `1,5 s`, `500 ms`.
+/// Reads a backoff in seconds, or with its unit: `2`, `1,5 s`, `1,500 ms`.
 fn backoff_ms(text: &str) -> Result<u32, String> {
-    let text = text.trim().replace(',', ".");
+    let text = text.trim();
     let (number, unit_ms) = match text.strip_suffix("ms") {
         Some(number) => (number, 1.0),
         None => (text.trim_end_matches('s'), 1e3),
     };
-    match number.trim().parse::<f64>().map(|number| (number * unit_ms).round()) {
-        Ok(ms) if (1.0..=MAX_BACKOFF_MS).contains(&ms) => Ok(ms as u32),
+    let number = typed_decimal(number).and_then(|number| number.parse::<f64>().ok());
+    match number.map(|number| (number * unit_ms).round()) {
+        Some(ms) if (1.0..=MAX_BACKOFF_MS).contains(&ms) => Ok(ms as u32),
         _ => Err("A backoff is a time of up to 30 s, such as 1.5 s or 500 ms.".to_owned()),
     }
 }
@@ -273,8 +276,8 @@ fn change_key(load: &mut KeyLoad, index: usize, change: &KeyChange, focus: Focus
         KeyChange::Compound(true) => key.rule = keys::compound(PART, PART_VALUES),
         KeyChange::Compound(false) => key.rule = KeyRule::Subject,
         KeyChange::Throttle(true) => {
-            let speed = consumer_speed(focus).ok_or("These consumers keep up with any rate.")?;
-            key.limit = Some(((THROTTLED_SHARE * speed).round() as u32).max(1));
+            let capacity = ConsumerCapacity::of_group(focus).ok_or("These consumers keep up with any rate.")?;
+            key.limit = Some(((THROTTLED_SHARE * capacity.per_key()).round() as u32).max(1));
         }
         KeyChange::Throttle(false) => key.limit = None,
     }

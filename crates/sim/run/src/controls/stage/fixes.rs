@@ -1,8 +1,10 @@
 //! Compares the fixes for a hot key. Each is played from the same moment, on a clone of the run.
 
+use super::fix_trend::FixTrend;
 use super::keys::{KeyLoad, consumer_speed};
 use super::{Effect, KeyChange, StageChange};
 use crate::controls::busiest_key::busiest_key;
+use crate::derived::capacity::ConsumerCapacity;
 use crate::{ActionOrigin, Run};
 use partitura_engine::base::{Limits, Micros, SECOND};
 use partitura_engine::observe::Metric;
@@ -11,12 +13,8 @@ use partitura_engine::trace::Fact;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The trend of a lag is its change in this last part of a fix's time.
-const TREND_US: Micros = 8 * SECOND;
-/// The partitions of a key are those to which it is sent in this last part. By then the producers have the fix.
+/// The partitions of a key are those to which it is sent in this last part of a fix's time. By then the producers have the fix.
 const ROUTES_US: Micros = 15 * SECOND;
-/// A lag or a change of up to this many records is chance.
-const NOISE: u64 = 10;
 
 partitura_format::table! {
     /// A fix for a hot key, with its name.
@@ -43,6 +41,8 @@ pub struct FixTable {
     pub key: String,
     /// The records per second that come in, and that all consumers can process, if they cannot keep up even together.
     pub overload: Option<(u32, u32)>,
+    /// The records that were out of order before any fix. Each outcome includes them.
+    pub out_of_order_before: u64,
     #[allow(missing_docs)] // Plain data.
     pub outcomes: Vec<FixOutcome>,
 }
@@ -52,30 +52,16 @@ pub struct FixTable {
 pub struct FixOutcome {
     #[allow(missing_docs)] // Plain data.
     pub fix: Fix,
-    /// The records that the group has yet to process, at the end and a while before it.
+    /// The records that the group has yet to process at the end.
     pub lag: u64,
-    earlier_lag: u64,
-    /// The records that were processed after a later one about the same thing, since the fix.
+    /// Where that lag goes from there.
+    pub trend: FixTrend,
+    /// The records of the whole run that were processed after a later one about the same thing.
     pub out_of_order: u64,
     /// The partitions that get the records about the hot key at the end, and so must be read for its total.
     pub partitions: u64,
     /// The records that wait in front of `send()`.
     pub at_source: u64,
-}
-
-impl FixOutcome {
-    /// Says where the lag goes: `grows`, `drains` or `stays`. Empty if it is too small to matter.
-    pub fn trend(&self) -> &'static str {
-        if self.lag > self.earlier_lag + NOISE {
-            "grows"
-        } else if self.lag <= NOISE {
-            ""
-        } else if self.lag + NOISE < self.earlier_lag {
-            "drains"
-        } else {
-            "stays"
-        }
-    }
 }
 
 impl Fix {
@@ -112,31 +98,37 @@ impl Fix {
         }))
     }
 
-    /// Applies the fix to a clone of `run`, and plays that on. `None` if the running system cannot take it.
-    fn play(self, run: &mut Run, key: &str) -> Option<FixOutcome> {
+    /// Returns a clone of `run` with the fix applied. `None` if the running system cannot take it.
+    pub fn applied_to(self, run: &mut Run) -> Option<Run> {
         let mut run = run.fork();
-        let end_us = run.now() + Self::PLAYED_US;
-        let out_of_order = |run: &Run| Metric::OUT_OF_ORDER.read(run.focus(), None, None);
-        let before = out_of_order(&run);
-        if let Some(change) = self.change(&run).ok()? {
-            let Ok(Effect::Live(commands)) = change.effect(&run) else {
-                return None;
-            };
-            run.act_together(&commands, ActionOrigin::Menu, 0).ok()?;
+        match self.change(&run).ok()?.map(|change| change.effect(&run)) {
+            Some(Ok(Effect::Live(commands))) => run.act_together(&commands, ActionOrigin::Menu, 0).ok()?,
+            Some(_) => return None,
+            None => {}
         }
+        // An action holds a lesson's script. Doing nothing must hold it, too, or the script would count as its effect.
+        run.hold_script_now().ok()?;
+        Some(run)
+    }
+
+    /// Plays the fix on a clone of `run`. `None` if the running system cannot take it.
+    fn play(self, run: &mut Run, key: &str) -> Option<FixOutcome> {
+        let was_behind = run.focus().progress().iter().any(|one| one.rates.trend.is_some());
+        let mut run = self.applied_to(run)?;
+        let end_us = run.now() + Self::PLAYED_US;
 
         let mut partitions = BTreeSet::new();
         run.advance_to(end_us - ROUTES_US, || true);
-        play_and_find_partitions(&mut run, end_us - TREND_US, key, &mut partitions);
-        let earlier_lag = Metric::UNPROCESSED.read(run.focus(), None, None);
         play_and_find_partitions(&mut run, end_us, key, &mut partitions);
+        let [lag, out_of_order, at_source] = [Metric::UNPROCESSED, Metric::OUT_OF_ORDER, Metric::BACKLOG]
+            .map(|metric| metric.read(run.focus(), None, None));
         Some(FixOutcome {
             fix: self,
-            lag: Metric::UNPROCESSED.read(run.focus(), None, None),
-            earlier_lag,
-            out_of_order: out_of_order(&run) - before,
+            lag,
+            trend: FixTrend::play_on(run, was_behind),
+            out_of_order,
             partitions: partitions.len() as u64,
-            at_source: Metric::BACKLOG.read(run.focus(), None, None),
+            at_source,
         })
     }
 }
@@ -178,13 +170,15 @@ pub fn compare_fixes(run: &mut Run) -> Result<FixTable, String> {
     let (key, _) = hot_key(run)?;
     let outcomes = Vec::from_iter(Fix::ALL.into_iter().filter_map(|fix| fix.play(run, &key)));
     let focus = run.focus();
-    let capacity = consumer_speed(focus).map(|speed| (speed * f64::from(focus.desired_consumers())) as u32);
+    let consumers = f64::from(focus.desired_consumers());
+    let capacity = ConsumerCapacity::of_group(focus).map(|capacity| (capacity.total() * consumers) as u32);
     let overload = capacity
         .filter(|capacity| *capacity < focus.rate())
         .map(|capacity| (focus.rate(), capacity));
     Ok(FixTable {
         key,
         overload,
+        out_of_order_before: Metric::OUT_OF_ORDER.read(focus, None, None),
         outcomes,
     })
 }

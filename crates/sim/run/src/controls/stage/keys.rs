@@ -200,7 +200,7 @@ pub(super) fn compound(part: &str, count: u32) -> KeyRule {
     }
 }
 
-/// Returns the records per second that a consumer of the group can process; `None` if they take no time.
+/// Returns the group's `processing.ms` as records per second, which is how the stage shows it. `None` if it is 0.
 pub fn consumer_speed(focus: Focus) -> Option<f64> {
     let processing_us = focus.desired_setup(focus.group).groups[focus.group]
         .application

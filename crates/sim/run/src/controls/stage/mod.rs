@@ -1,6 +1,7 @@
 //! The stage: one run on three tabs, which a person changes with controls in its picture.
 
 mod change;
+mod fix_trend;
 mod fixes;
 mod keys;
 mod stops;
@@ -9,6 +10,7 @@ mod tests;
 
 pub(crate) use change::{Effect, commands_for, send};
 pub use change::{KeyChange, RecordKind, ServiceState, StageChange};
+pub use fix_trend::FixTrend;
 pub use fixes::{Fix, FixOutcome, FixTable, compare_fixes};
 pub use keys::{KeyLoad, NamedKey, consumer_speed};
 pub use stops::MilestoneStop;

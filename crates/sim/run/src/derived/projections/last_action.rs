@@ -2,8 +2,9 @@
 
 use super::traffic::{RecordId, RouteKey};
 use crate::controls::busiest_key::busiest_key;
+use crate::derived::capacity::ConsumerCapacity;
 use crate::{Action, ActionOrigin, Run};
-use partitura_engine::apps::application::{ConsumerRole, Destination, WorkerOrder};
+use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
@@ -230,14 +231,8 @@ pub fn overloads_owner(focus: Focus, partition: u16, per_s: f64) -> bool {
     let Some((_, app)) = running.find(|(_, app)| app.consumer().owned().any(|owned| owned.partition == id)) else {
         return false;
     };
-    let application = &app.config().application;
-    // Workers that keep an order process one record of a key at a time.
-    let threads = match application.worker_order {
-        WorkerOrder::None => application.workers,
-        WorkerOrder::Key | WorkerOrder::Partition => 1,
-    };
-    // Each thread can do a million microseconds of work in a second.
-    per_s * app.processing_us() as f64 > 1e6 * f64::from(threads)
+    let capacity = ConsumerCapacity::new(app.processing_us(), &app.config().application);
+    capacity.is_some_and(|capacity| per_s > capacity.per_key())
 }
 
 impl Run {

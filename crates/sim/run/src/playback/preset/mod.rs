@@ -45,7 +45,7 @@ impl Playback {
     /// Starts two new runs that differ only in `acks`, and crashes the same leader in both.
     pub(super) fn compare_acks(&mut self) -> Result<IntentOutcome, String> {
         // Start from the scenario without the user's changes.
-        let mut plan = self.run().plan().unchanged();
+        let mut plan = self.run().plan().unchanged().with_own_traffic_streams();
         plan.set(Setting::RATE, COMPARED_RATE)?;
         plan.set(Setting::START_PRODUCERS_MS, COMPARED_START_MS)?;
         // Only a run can tell which broker leads the partition by then.

@@ -9,6 +9,7 @@ pub use overload::{BROKER_LIMIT_PERMILLE, ConsumerLoad};
 pub use remedies::{Remedy, factor as capacity_factor};
 
 use super::{process_symptom, records_wait};
+use crate::derived::capacity::ConsumerCapacity;
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{GroupIndex, TopicIndex};
@@ -169,10 +170,9 @@ struct LaggingConsumer<'a> {
 }
 
 impl LaggingConsumer<'_> {
-    /// The records per second that one thread of the consumer can process; `None` if its work takes no time.
-    fn capacity(&self) -> Option<f64> {
-        let each_us = self.app.processing_us();
-        (each_us > 0).then(|| 1e6 / each_us as f64)
+    /// `None` if the consumer's work takes no time.
+    fn capacity(&self) -> Option<ConsumerCapacity> {
+        ConsumerCapacity::new(self.app.processing_us(), &self.focus.group().application)
     }
 
     /// Whether attempts have failed, and the application blocks while it retries them.
@@ -212,7 +212,7 @@ impl LaggingConsumer<'_> {
         let processed_per_s: f64 = rows.map(|row| row.progress.rates.out_per_s).sum();
         // A busy consumer can also leave a partition untouched for seconds, while it works on another one. So it counts
         // as idle only below half of its capacity.
-        let is_below_half = |capacity: f64| processed_per_s < capacity / 2.0;
+        let is_below_half = |capacity: ConsumerCapacity| processed_per_s < capacity.per_thread() / 2.0;
         let is_idle = self.partition.progress.rates.out_per_s == 0.0 && self.capacity().is_none_or(is_below_half);
         let is_blocked = is_idle && self.retries_in_place();
         is_blocked.then(|| Finding::new(BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
@@ -241,7 +241,7 @@ impl LaggingConsumer<'_> {
                 .focus
                 .consumer_app(one.node.number())
                 .map_or(1, ConsumerApp::parallelism);
-            f64::from(one.heat_permille.unwrap_or(0)) / 1_000.0 * capacity * f64::from(threads)
+            f64::from(one.heat_permille.unwrap_or(0)) / 1_000.0 * capacity.per_thread() * f64::from(threads)
         };
         let running = self.members.iter().filter(|one| one.process == ProcessState::Running);
         let load = ConsumerLoad {

@@ -2,7 +2,7 @@
 //! last seconds, and the design judge to those of a whole test.
 
 use super::{BottleneckCause, Finding, HotKey};
-use partitura_engine::apps::application::WorkerOrder;
+use crate::derived::capacity::ConsumerCapacity;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::observe::ConsumerView;
 use partitura_engine::sim::Focus;
@@ -25,8 +25,8 @@ pub struct ConsumerLoad<'a> {
     pub consumer: &'a ConsumerView,
     /// The number of consumers that share the work.
     pub consumers: usize,
-    /// The maximum throughput of one thread: a consumer, or one of its workers.
-    pub capacity: f64,
+    /// What `consumer` can process.
+    pub capacity: ConsumerCapacity,
     /// The incoming rate of the partition.
     pub of_partition: f64,
     /// The incoming rate of all partitions that `consumer` owns.
@@ -40,11 +40,9 @@ impl ConsumerLoad<'_> {
     /// that describes it. `None` if the consumer is not overloaded.
     #[must_use]
     pub fn overload(&self) -> Option<Finding> {
-        let order = self.focus.group().application.worker_order;
         // All rates are in records per second. `of_consumer` and `of_partition` are the incoming ones.
-        // If the workers keep any order, the records of one key can use only one worker.
-        let key_capacity = self.usable_capacity(order != WorkerOrder::None);
-        let total = self.total_capacity();
+        let key_capacity = self.capacity.per_key();
+        let total = self.capacity.total();
         // The consumer would keep up even if all its records had the same key.
         if self.of_consumer <= key_capacity {
             return None;
@@ -67,7 +65,7 @@ impl ConsumerLoad<'_> {
         }
 
         // The partition brings more than a consumer can handle from a single partition.
-        if self.of_partition > self.capacity_per_partition() {
+        if self.of_partition > self.capacity.per_partition() {
             return Some(Finding::new(BottleneckCause::TooFewPartitions, self.about_partition()));
         }
 
@@ -93,37 +91,17 @@ impl ConsumerLoad<'_> {
     pub fn shortage(&self) -> Option<String> {
         let partitions = self.partitions();
         let load = self.group_load();
-        let is_near_average = self.of_consumer <= 1.25 * self.total_capacity() * load;
-        if self.consumers > partitions && self.of_group > self.capacity_per_partition() * partitions as f64 {
+        let is_near_average = self.of_consumer <= 1.25 * self.capacity.total() * load;
+        if self.consumers > partitions && self.of_group > self.capacity.per_partition() * partitions as f64 {
             Some(self.about_partition())
         } else {
             (load > 1.5 || (load > 1.0 && is_near_average)).then(|| self.about_group())
         }
     }
 
-    /// Returns the capacity of a consumer with all its workers, in records per second.
-    fn total_capacity(&self) -> f64 {
-        self.capacity * f64::from(self.focus.group().application.workers)
-    }
-
-    /// Returns the capacity of one worker if ordering confines the records to it, or else of all workers, in records
-    /// per second.
-    fn usable_capacity(&self, is_in_order: bool) -> f64 {
-        if is_in_order {
-            self.capacity
-        } else {
-            self.total_capacity()
-        }
-    }
-
-    /// Returns a consumer's capacity for a single partition, in records per second.
-    fn capacity_per_partition(&self) -> f64 {
-        self.usable_capacity(self.focus.group().application.worker_order == WorkerOrder::Partition)
-    }
-
     /// Returns the group's incoming rate divided by the capacity of all its consumers.
     fn group_load(&self) -> f64 {
-        self.of_group / (self.total_capacity() * self.consumers as f64)
+        self.of_group / (self.capacity.total() * self.consumers as f64)
     }
 
     fn partitions(&self) -> usize {
@@ -133,7 +111,7 @@ impl ConsumerLoad<'_> {
     /// Returns a clause that compares the partition's incoming rate with what one consumer can handle.
     fn about_partition(&self) -> String {
         let rate = per_second(self.of_partition);
-        let handles = per_second(self.capacity_per_partition());
+        let handles = per_second(self.capacity.per_partition());
         let index = self.partition;
         let partitions = self.partitions();
         let consumers = self.consumers;
@@ -149,7 +127,7 @@ impl ConsumerLoad<'_> {
 
     fn about_group(&self) -> String {
         let arriving = per_second(self.of_group);
-        let all = per_second(self.total_capacity() * self.consumers as f64);
+        let all = per_second(self.capacity.total() * self.consumers as f64);
         let consumers = counted(self.consumers as u64, "consumer");
         format!("{arriving} a second arrive, and {consumers} can handle {all}")
     }

@@ -1,5 +1,7 @@
 //! Plays the stage through its controls.
 
+mod fixes;
+
 use super::*;
 use crate::Run;
 use crate::controls::intent::{Intent, UndoDirection};
@@ -339,36 +341,12 @@ fn the_worst_moment_loses_records_only_with_acks_1_even_without_a_stream() {
 }
 
 #[test]
-fn a_row_of_the_table_plays_to_its_own_figures() {
+fn a_backoff_is_read_like_any_typed_number() {
     let mut stage = Stage::open(FREE_MODE);
-    stage.adjust(StageChange::Key(0, KeyChange::Rate(24)));
-    stage.play(8);
-    stage.playback.execute(Intent::CompareFixes(true));
-    let (plan, at_us) = stage.playback.before_fixes().unwrap();
-    let mut run = Run::open_headless(plan).unwrap();
-    run.advance_to(at_us, || true);
-    let FixTable {
-        key,
-        overload,
-        outcomes,
-    } = compare_fixes(&mut run).unwrap();
-    assert_eq!((&*key, overload, outcomes.len()), ("book", None, Fix::ALL.len()));
-    run.act(partitura_engine::sim::Command::Consumers(2)).unwrap();
-    assert_eq!(compare_fixes(&mut run).unwrap().overload, Some((33, 32)));
-
-    let of = |fix: Fix| &outcomes[fix as usize];
-    assert_eq!(
-        [Fix::Nothing, Fix::MoreConsumers].map(|fix| of(fix).trend()),
-        ["grows"; 2]
-    );
-    assert!(of(Fix::EightSalts).lag < of(Fix::Nothing).lag / 2 && of(Fix::EightSalts).out_of_order > 0);
-    assert!(of(Fix::Throttle).at_source > 200 && of(Fix::Throttle).out_of_order == 0);
-    assert_eq!([Fix::Nothing, Fix::EightSalts].map(|fix| of(fix).partitions), [1, 3]);
-    for outcome in &outcomes {
-        stage.playback.execute(Intent::PlayFix(outcome.fix));
-        stage.playback.execute(Intent::GoTo(at_us + Fix::PLAYED_US));
-        stage.frame();
-        assert_eq!(stage.metric(Metric::UNPROCESSED, None), outcome.lag, "{outcome:?}");
+    for (typed, ms) in [("1,500 ms", "1500"), ("2,5", "2500"), ("0.25 s", "250")] {
+        let backoff = typed.to_owned();
+        stage.adjust(StageChange::Retries { count: 1, backoff });
+        assert_eq!(stage.playback.run().value(Setting::RETRY_DELAYS_MS), ms);
     }
 }
 
