@@ -59,6 +59,20 @@ impl<'a> DeliveryPath<'a> {
         of_topics.chain(of_groups).sum()
     }
 
+    /// Like [`Self::outcomes`], but only for the records that no group has processed. A lost record may have been read
+    /// before it was lost, and a refused one may be stored all the same.
+    pub(super) fn outcomes_of_missing(&self) -> OutcomeCounts {
+        let all = self.outcomes();
+        let stored: u64 = self.topics.iter().map(Focus::refused_but_stored).sum();
+        let balances = self.groups.iter().filter_map(|group| group.balance());
+        OutcomeCounts {
+            refused: all.refused.saturating_sub(stored),
+            lost: all.lost.min(balances.map(|balance| balance.lost).sum()),
+            dead_letters: all.dead_letters,
+            ..OutcomeCounts::default()
+        }
+    }
+
     /// Whether a requirement says that records must reach this database in order.
     pub(super) fn needs_order(&self) -> bool {
         let challenge = &self.design.challenge;

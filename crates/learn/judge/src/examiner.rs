@@ -60,6 +60,8 @@ pub struct FlawReport {
     /// The counts of what happened to the records on the path to the database.
     #[serde(rename = "fates")]
     pub outcomes: OutcomeCounts,
+    /// The same for the records that are missing from the database, if that is the violation.
+    pub missing: OutcomeCounts,
     /// Whether the records counted as lost are still in flight when the run ends.
     pub still_waits: bool,
     /// The cause of the violation.
@@ -190,6 +192,10 @@ impl FinishedRun<'_> {
             amount: arrivals.amount(flaw),
             limit,
             outcomes: path.outcomes(),
+            missing: match flaw {
+                ViolationKind::Lost => path.outcomes_of_missing(),
+                _ => OutcomeCounts::default(),
+            },
             still_waits: flaw == ViolationKind::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
             // The amount of the violation at each tick of the run.

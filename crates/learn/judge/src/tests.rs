@@ -73,14 +73,11 @@ fn missing_records_are_named_by_what_became_of_them() {
         verdict::how_missing(9, outcomes)
     };
     assert_eq!(words(9, 0, 0), "acknowledged and lost");
-    assert_eq!(
-        words(0, 12, 0),
-        "refused",
-        "a refused record may be stored all the same"
-    );
+    assert_eq!(words(0, 12, 0), "refused");
     assert_eq!(words(0, 0, 9), "in the DLQ");
     assert_eq!(words(0, 0, 0), "missing");
-    assert_eq!(words(0, 4, 0), "missing, with 4 refused");
+    assert_eq!(words(0, 4, 0), "missing, with 4 refused and 5 for other reasons");
+    assert_eq!(words(5, 6, 0), "missing, with 5 acknowledged and lost and 4 refused");
     assert_eq!(words(0, 7, 2), "missing, with 7 refused and 2 in the DLQ");
 }
 

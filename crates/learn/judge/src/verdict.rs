@@ -225,7 +225,7 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
         ViolationKind::Lost if report.still_waits => {
             format!("{records} still waiting after {}", time_exact(ARRIVAL_TIMEOUT_US))
         }
-        ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
+        ViolationKind::Lost => format!("{records} {}", how_missing(report.amount, report.missing)),
         // An invented record is an event for which the service has committed no row.
         ViolationKind::Invented => format!("{records} without a row"),
         // With windows, the database gets counts instead of records.
@@ -248,20 +248,32 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
 }
 
 /// Describes what happened to the `records` that are missing from a database: `refused`, or `missing, with 2
-/// acknowledged and lost and 7 refused`. Records that a group has skipped or never read are just `missing`.
+/// acknowledged and lost and 7 refused`. The parts add up to `records`. Without any, the records are just `missing`.
 pub(super) fn how_missing(records: u64, counts: OutcomeCounts) -> String {
-    let mut outcomes = vec![
+    let mut rest = records;
+    let mut parts = Vec::new();
+    for outcome in [
         DeliveryOutcome::Lost,
         DeliveryOutcome::Refused,
         DeliveryOutcome::InDeadLetters,
-    ];
-    outcomes.retain(|outcome| counts[*outcome] > 0);
-    let with_count = |outcome: DeliveryOutcome| format!("{} {}", grouped(counts[outcome]), outcome.label());
-    match outcomes[..] {
-        [] => "missing".to_owned(),
-        [only] if counts[only] >= records => only.label().to_owned(),
-        _ => format!("missing, with {}", listed(outcomes.into_iter().map(with_count))),
+    ] {
+        // A count can be too high, because a window that is still open is not judged.
+        let count = counts[outcome].min(rest);
+        if count == records {
+            return outcome.label().to_owned();
+        }
+        if count > 0 {
+            parts.push(format!("{} {}", grouped(count), outcome.label()));
+        }
+        rest -= count;
     }
+    if parts.is_empty() {
+        return "missing".to_owned();
+    }
+    if rest > 0 {
+        parts.push(format!("{} for other reasons", grouped(rest)));
+    }
+    format!("missing, with {}", listed(parts))
 }
 
 fn allowed(report: &FlawReport) -> String {
