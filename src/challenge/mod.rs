@@ -5,12 +5,14 @@ mod objections;
 mod on_path;
 mod requirement;
 mod result;
+mod saving;
 mod task;
 mod test;
 mod watched;
 
 pub use interview::note_on_board;
-pub use on_path::{board_address, use_design_saving, watch_design};
+pub use on_path::{board_address, watch_design};
+pub use saving::use_design_saving;
 pub use watched::WatchedMetric;
 
 use crate::browser::bring_into_view;

@@ -1,15 +1,12 @@
 //! A challenge within an assignment or a mock interview. Both store the design as the text of a design file.
 
-use super::note_on_board;
 use super::test::TestState;
-use crate::context::{Pace, PageState, RunContext, address, use_after_intent, use_run};
-use crate::store;
-use partitura_exam::{Homework, plan_of};
+use crate::context::{RunContext, address};
+use partitura_exam::plan_of;
 use partitura_judge::Replay;
 use partitura_lesson::practice::PathId;
 use partitura_run::Plan;
 use partitura_run::plan::link::Link;
-use partitura_store::TabState;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -45,41 +42,6 @@ pub fn watch_design(context: &RunContext, design: Result<Plan, String>, replay: 
         }
         Err(problem) => context.say(problem),
     }
-}
-
-/// Saves each change of a design that was opened from an assignment or a mock interview.
-#[hook]
-pub fn use_design_saving() {
-    let context = use_run(Pace::Still);
-    let last_design = use_mut_ref(|| open_design(&context.read()));
-    use_after_intent(move |context| {
-        let page = context.read();
-        let design = open_design(&page);
-        let (Some(before), Some(design)) = (last_design.replace(design.clone()), design) else {
-            return;
-        };
-        // An edit keeps the scenario instance, but each opened link has a new one. A link does not count as a change, or
-        // the browser's Back button would replace the design with an older one. Loading a design file does count.
-        let is_same_run = Rc::ptr_eq(&before.scenario, &design.scenario);
-        let is_change = if is_same_run { before != design } else { page.is_touched };
-        if !is_change {
-            return;
-        }
-        let Ok(setup) = design.setup() else { return };
-        let file = design.scenario.write_design(&setup);
-        match page.layout.path {
-            Some(PathId::Mock) => note_on_board(&context, |interview| interview.design = file),
-            _ => {
-                let shown = store::read::<TabState>().assignment;
-                store::change(|homework: &mut Homework| homework.note_design(&shown, &design.scenario.id, file));
-            }
-        }
-    });
-}
-
-fn open_design(page: &PageState) -> Option<Plan> {
-    let is_on_path = matches!(page.layout.path, Some(PathId::Assignment | PathId::Mock)) && page.is_challenge();
-    is_on_path.then(|| page.playback.run().plan().only_settings())
 }
 
 /// Returns the link back to the page that led to the challenge; `None` without a `path`.

@@ -2,17 +2,19 @@
 
 use super::{Problems, SitePage, article, files};
 use crate::browser::{file_text, home, prefers_reduced_motion};
+use crate::store;
 use partitura_engine::sim::Selection;
-use partitura_exam::ClassPage;
+use partitura_exam::{ClassPage, plan_of};
 use partitura_handbook::HandbookAddress;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{DEFAULT, EMPTY, Revision, STAGE, Scenario, Speed, ViewId, link_to_current};
 use partitura_run::controls::intent::Intent;
 use partitura_run::plan::free_mode::FREE_MODE;
-use partitura_run::plan::link::{Link, LinkProblem, LinkedPage, MovedLink};
+use partitura_run::plan::link::{self, Link, LinkProblem, LinkedPage, MovedLink};
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run};
 use partitura_scene::lesson::live;
+use partitura_store::ChallengeDesigns;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::{decode_uri_component, encode_uri_component};
@@ -90,14 +92,23 @@ pub fn is_console() -> bool {
 
 /// Whether the address asks for the run of the server that has served the page: `#live`, or `#live;token=T`.
 pub fn is_live() -> bool {
-    fragment().split(';').next() == Some("#live")
+    link::cleaned(&fragment()).split(';').next() == Some("live")
 }
 
 /// Returns the access token in the URL, which a server requires from a page on another machine.
 pub fn live_token() -> Option<String> {
-    fragment()
+    value_after("token=")
+}
+
+/// Returns the token of a read-only link. It stays in the address, so that the link can be passed on.
+pub fn read_only_token() -> Option<String> {
+    value_after("read-only=")
+}
+
+fn value_after(prefix: &str) -> Option<String> {
+    link::cleaned(&fragment())
         .split(';')
-        .find_map(|part| part.strip_prefix("token="))
+        .find_map(|part| part.strip_prefix(prefix))
         .map(str::to_owned)
 }
 
@@ -220,8 +231,8 @@ fn default_view(link: &Link) -> Option<ViewId> {
 
 /// Builds the playback of a link, including the compared run if the link has one.
 fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
-    let mut playback =
-        Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us).with_control(link.control);
+    let plan = saved_design(link, &scenario).unwrap_or_else(|| link.plan(scenario.clone()));
+    let mut playback = Playback::at(Run::open(plan)?, link.step, link.at_us).with_control(link.control);
     if link.origin.is_some() && playback.step().is_none() {
         // A run that starts from a file or a task (its origin) has no lesson step to set the speed, and its events are
         // seconds away.
@@ -237,6 +248,14 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
         playback.open_free_mode(link, !prefers_reduced_motion());
     }
     Ok(playback)
+}
+
+/// Returns the user's design for a built-in challenge, if the link names nothing but that challenge.
+fn saved_design(link: &Link, scenario: &Scenario) -> Option<Plan> {
+    if scenario.challenge.is_none() || *link != Link::from_scenario(scenario) || is_embedded() {
+        return None;
+    }
+    plan_of(&scenario.id, store::read::<ChallengeDesigns>().get(&scenario.id)?).ok()
 }
 
 /// Returns the notice for a link to a removed lesson, which says what it opens, and what it has lost.

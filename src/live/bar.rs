@@ -1,7 +1,6 @@
 //! The status bar above the picture of a live server, and the placeholder shown until the first topic exists.
 
 use super::connection::ServerState;
-use super::token;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
@@ -72,7 +71,7 @@ pub fn LiveBar() -> Html {
             >
                 <b role="status">{ title }</b>
                 <span>{ message }</span>
-                if token::read_only().is_some() {
+                if address::read_only_token().is_some() {
                     <b title="With this link you can watch, but not change the cluster.">{ "Read-only" }</b>
                 }
                 if undrawn_topics > 0 {

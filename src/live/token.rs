@@ -7,17 +7,9 @@ use partitura_store::TabState;
 /// Returns the token for the page's requests, if it has one.
 pub(super) fn current() -> Option<String> {
     // A read-only link stays read-only in a tab that has had the full token.
-    read_only()
+    address::read_only_token()
         .or_else(address::live_token)
         .or_else(|| store::read::<TabState>().live_token)
-}
-
-/// Returns the token of a read-only link. It stays in the address, so that the link can be passed on.
-pub(super) fn read_only() -> Option<String> {
-    address::fragment()
-        .split(';')
-        .find_map(|part| part.strip_prefix("read-only="))
-        .map(str::to_owned)
 }
 
 /// Moves the full token from the address into the tab's storage, because an address gets projected and copied. Returns

@@ -3,7 +3,7 @@
 use crate::store::{self, use_stored};
 use partitura_engine::base::Random;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
-use partitura_lesson::practice::{MadePoints, PracticeMemory, QuestionBank, RoundOptions};
+use partitura_lesson::practice::{MadePoints, OpenRound, PracticeMemory, QuestionBank, RoundOptions};
 use std::rc::Rc;
 use web_sys::js_sys::Math;
 use yew::prelude::*;
@@ -74,19 +74,37 @@ impl Reducible for PracticeProgress {
     fn reduce(mut self: Rc<Self>, msg: ProgressMsg) -> Rc<Self> {
         let progress = Rc::make_mut(&mut self);
         match msg {
-            // Only user actions are saved. Otherwise an idle tab would overwrite the round of an active one.
-            ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers | ProgressMsg::TakeStored => progress.apply(msg),
-            _ => store::change(|stored: &mut PracticeMemory| {
-                progress.memory.take_answers(stored.clone());
+            // Only the user's actions are saved.
+            ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers => progress.apply(msg),
+            ProgressMsg::TakeStored => {
+                store::change(|own: &mut Option<OpenRound>| *own = None);
                 progress.apply(msg);
-                stored.clone_from(&progress.memory);
-            }),
+            }
+            _ => {
+                let round_before = progress.memory.open_round();
+                store::change(|stored: &mut PracticeMemory| {
+                    progress.take_shared(stored.clone());
+                    let before = progress.memory.clone();
+                    progress.apply(msg);
+                    stored.take_change(&before, &progress.memory);
+                });
+                // The browser has the round that was played last. A reload goes on with that of this tab.
+                let round = progress.memory.open_round();
+                if round != round_before {
+                    store::change(|own| *own = Some(round));
+                }
+            }
         }
         self
     }
 }
 
 impl PracticeProgress {
+    /// Takes the answers and the options that all tabs share. The round and the open card of this tab stay.
+    fn take_shared(&mut self, stored: PracticeMemory) {
+        self.memory = stored.with_round(self.memory.open_round()).fitted_to(&self.bank);
+    }
+
     fn apply(&mut self, msg: ProgressMsg) {
         let Self { bank, memory } = self;
         match msg {
@@ -114,7 +132,7 @@ impl PracticeProgress {
             ProgressMsg::AnswerInRound { is_known } => memory.answer_in_round(is_known),
             ProgressMsg::Forget => memory.forget(),
             ProgressMsg::Restore(earlier) => memory.restore(earlier),
-            ProgressMsg::TakeStoredAnswers => memory.take_answers(store::read()),
+            ProgressMsg::TakeStoredAnswers => self.take_shared(store::read()),
             ProgressMsg::TakeStored => *memory = stored_memory(bank),
         }
     }
@@ -125,7 +143,11 @@ pub fn random() -> Random {
 }
 
 fn stored_memory(bank: &QuestionBank) -> PracticeMemory {
-    store::read::<PracticeMemory>().fitted_to(bank)
+    let stored: PracticeMemory = store::read();
+    match store::read::<Option<OpenRound>>() {
+        Some(own) => stored.with_round(own).fitted_to(bank),
+        None => stored.fitted_to(bank),
+    }
 }
 
 /// Returns the progress stored in this browser, kept in sync with the answers given in other tabs.

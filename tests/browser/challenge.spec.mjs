@@ -48,3 +48,22 @@ test("a click counter is built without All settings, passes, and can be saved", 
   await choose(page, "consumers", 7);
   await expect(id(page, "verdict")).toContainText("test it again");
 });
+
+test("a challenge keeps its design, and one that a link replaces stays among the files", async ({ page }) => {
+  const CHALLENGE = "./#v1;scenario=ad-clicks";
+  await visit(page, CHALLENGE);
+  await add(page, "consumers", "writers");
+  await page.goto("about:blank");
+  await visit(page, CHALLENGE);
+  await expect(id(page, "part-writers")).toBeVisible();
+
+  await visit(page, `${CHALLENGE};partitions=5`);
+  await expect(id(page, "part-writers")).toHaveCount(0);
+  await add(page, "consumers", "others");
+  await visit(page, CHALLENGE);
+  await expect(id(page, "part-others")).toBeVisible();
+  await visit(page, "./#");
+  await page.getByText("ad-clicks-earlier-design.toml").first().click();
+  await arrive(page);
+  await expect(id(page, "part-writers")).toBeVisible();
+});

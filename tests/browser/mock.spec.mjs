@@ -117,3 +117,15 @@ test("a candidate on a phone goes from one button to a report, which prints and 
   await visit(page, link.slice(0, -9));
   await expect(page.getByRole("alert")).toContainText("cut off");
 });
+
+test("ending an interview asks first", async ({ page }) => {
+  await visit(page, "./#practice;mock");
+  for (const name of ["Junior", "Pause"]) await press(page, name);
+  const title = page.getByRole("heading", { level: 1 });
+  page.once("dialog", (question) => question.dismiss());
+  await press(page, "End it, and see the report");
+  await expect(title).toHaveText("The interview is paused");
+  page.once("dialog", (question) => question.accept());
+  await press(page, "End it, and see the report");
+  await expect(title).toHaveText("Not yet junior level");
+});

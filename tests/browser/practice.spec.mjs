@@ -215,6 +215,32 @@ test("answers count in another tab, and the keys of a run do nothing here", asyn
   await expect(page).toHaveTitle(/see how Kafka works/);
 });
 
+test("two tabs never erase each other's round", async ({ page, context }) => {
+  const position = (tab) => tab.locator(".practice-about");
+  await visit(page, "./#practice");
+  const other = await context.newPage();
+  await visit(other, "./#practice");
+  await page
+    .getByRole("button", { name: /^Start/ })
+    .first()
+    .click();
+  for (let card = 0; card < 3; card++) await answer(page, true);
+  await expect(position(page)).toContainText("4 of 10");
+
+  await other.getByLabel("Time for each").selectOption({ index: 0 });
+  const third = await context.newPage();
+  await visit(third, page.url());
+  await expect(position(third)).toContainText("4 of 10");
+  await other
+    .getByRole("button", { name: /^Start/ })
+    .first()
+    .click();
+  await answer(other, true);
+  for (const tab of [page, other]) await tab.reload();
+  await expect(position(page)).toContainText("4 of 10");
+  await expect(position(other)).toContainText("2 of 10");
+});
+
 test("a missing file, an unknown question and damaged answers do not stop the practice", async ({
   page,
   complaints,

@@ -83,10 +83,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         _ if is_over => html! {
             <AfterDesign key={shared.clone().unwrap_or_default()} {interview} {progress} is_own={shared.is_none()} />
         },
-        _ if interview.is_paused => {
-            let end = button("quiet", "").on(changing(|interview, _| interview.stage = MockStage::Report));
-            html! { <>{ heading("The interview is paused") }{ end.text("End it, and see the report") }</> }
-        }
+        _ if interview.is_paused => paused(),
         MockStage::Requirements => requirements::view(&interview, &challenge),
         MockStage::Estimate => html! {
             if let Some(estimate) = Estimate::of(&interview) { <EstimateCard {estimate} given={interview.estimate} /> }
@@ -103,6 +100,22 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
             if !is_over { { head } }
             <div>{ body }</div>
         </main>
+    }
+}
+
+fn paused() -> Html {
+    let resume = button("strong", "").on(changing(|interview, _| interview.is_paused = false));
+    let end = changing(|interview, ()| interview.stage = MockStage::Report);
+    let end = button("quiet", "").on(Callback::from(move |_| {
+        if crate::browser::confirm("End the interview now? You cannot resume it afterwards.") {
+            end.emit(());
+        }
+    }));
+    html! {
+        <>
+            { heading("The interview is paused") }
+            <p class="practice-buttons">{ resume.text("Resume the interview") }{ end.text("End it, and see the report") }</p>
+        </>
     }
 }
 
@@ -123,7 +136,10 @@ fn start(progress: &ProgressHandle) -> Html {
     let role = |level: Level| {
         let bank = progress.bank.clone();
         let begin = Callback::from(move |_| {
-            store::change(|stored| *stored = Some(MockInterview::new(level, &bank, &mut random())));
+            // Another tab may have started one a moment ago.
+            store::change(|stored: &mut Option<MockInterview>| {
+                stored.get_or_insert_with(|| MockInterview::new(level, &bank, &mut random()));
+            });
         });
         button("strong", "").on(begin).text(level.title())
     };

@@ -37,6 +37,31 @@ impl FinishedLessons {
     }
 }
 
+/// The user's design for each built-in challenge, as the text of a design file. Homework and the mock interview have
+/// their own.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChallengeDesigns(ShortMap<String, String>);
+
+impl ChallengeDesigns {
+    /// Returns the design for the challenge with that id.
+    #[must_use]
+    pub fn get(&self, challenge: &str) -> Option<&str> {
+        self.0.get(challenge).map(String::as_str)
+    }
+
+    /// Keeps a design, and returns the one that it replaces.
+    pub fn insert(&mut self, challenge: &str, file: String) -> Option<String> {
+        self.0.insert(challenge.to_owned(), file)
+    }
+
+    /// Adds the designs of another browser, in place of those for the same challenges.
+    pub fn add_all(&mut self, other: Self) {
+        for (challenge, file) in other.0 {
+            self.0.insert(challenge, file);
+        }
+    }
+}
+
 /// Where *Continue* on the start page leads. `static/boot.js` reads this.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ContinueLink {

@@ -1,9 +1,9 @@
 //! The list of all that is stored.
 
-use crate::{ContinueLink, FinishedLessons, Preferences, RecentFiles, TabState};
+use crate::{ChallengeDesigns, ContinueLink, FinishedLessons, Preferences, RecentFiles, TabState};
 use partitura_exam::{Homework, MockInterview, OnCallMemory};
 use partitura_lesson::Drafts;
-use partitura_lesson::practice::{PracticeMemory, SavedGuesses};
+use partitura_lesson::practice::{OpenRound, PracticeMemory, SavedGuesses};
 
 /// What the user loses with an entry. The variants are in ascending order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -87,6 +87,7 @@ formats! {
     LOCAL_FORMATS:
     Homework = "homework", "homework", Work;
     Drafts = "drafts", "drafts", Work;
+    ChallengeDesigns = "designs", "designs", Work;
     Option<MockInterview> = "mock", "mock interview", Work;
     SavedGuesses = "guesses", "guesses", Progress;
     FinishedLessons = "done", "finished lessons", Progress;
@@ -101,4 +102,5 @@ formats! {
     /// What a tab keeps across a reload.
     SESSION_FORMATS:
     TabState = "tab", "open tab", Preference;
+    Option<OpenRound> = "round", "round of flashcards", Preference;
 }

@@ -15,7 +15,7 @@ mod store;
 mod tests;
 mod upgrade;
 
-pub use entries::{ContinueLink, FinishedLessons, Preferences, TabState};
+pub use entries::{ChallengeDesigns, ContinueLink, FinishedLessons, Preferences, TabState};
 pub use format::{Entry, Format, Importance, LOCAL_FORMATS, SESSION_FORMATS};
 pub use progress_file::{ProgressFile, ProgressFileError};
 pub use recent_files::RecentFiles;

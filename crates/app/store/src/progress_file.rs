@@ -4,7 +4,7 @@
 //! browser stores them, so they have their own versions, and are upgraded in the same way.
 
 use crate::slot::{SET_ASIDE, set_aside};
-use crate::{ContinueLink, Entry, Format, Importance, LOCAL_FORMATS, MemoryStorage, Store};
+use crate::{ChallengeDesigns, ContinueLink, Entry, Format, Importance, LOCAL_FORMATS, MemoryStorage, Store};
 use partitura_exam::{pack, unpack_within};
 use partitura_lesson::Drafts;
 use serde_json::{Value, json};
@@ -95,7 +95,8 @@ impl ProgressFile {
         slots.any(|slot| slot.format.importance > Importance::Preference && slot.data.is_some())
     }
 
-    /// Replaces the progress of `store` with that of the file. The drafts of both stay.
+    /// Replaces the progress of `store` with that of the file. The drafts of both stay, and so does a design for a
+    /// challenge that the file has none for.
     pub fn load_into(&self, store: &mut Store) {
         let file = &self.0;
         store.sync();
@@ -111,6 +112,8 @@ impl ProgressFile {
         for format in LOCAL_FORMATS.iter().filter(|format| is_in_file(format)) {
             if format.name == Drafts::FORMAT.name {
                 store.change(|drafts: &mut Drafts| drafts.add_all(file.read()));
+            } else if format.name == ChallengeDesigns::FORMAT.name {
+                store.change(|designs: &mut ChallengeDesigns| designs.add_all(file.read()));
             } else {
                 store.replace(format.name, file.data_of(format.name).cloned());
             }

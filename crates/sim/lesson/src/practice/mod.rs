@@ -22,7 +22,7 @@ pub use bank::{QuestionBank, QuestionSubject};
 pub use cheat_sheet::{CheatSheet, SheetSection};
 pub use common::COMMON;
 pub use guesses::{JudgedGuess, SavedGuess, SavedGuesses};
-pub use memory::{OpenCard, PracticeMemory, QuestionStatus};
+pub use memory::{OpenCard, OpenRound, PracticeMemory, QuestionStatus};
 pub use path::{PathId, PathPage};
 pub use proof::{OpenedProof, Proof};
 pub use question::{InterviewQuestion, Level, MadePoints, ProofCheckpoint, prose};

@@ -62,6 +62,14 @@ pub struct PracticeMemory {
     card: OpenCard,
 }
 
+/// The round and the open card of one browser tab. Browsers keep it as JSON, so the names of its fields must not change.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct OpenRound {
+    round: Option<Round>,
+    card: OpenCard,
+}
+
 impl PracticeMemory {
     /// Makes stored progress fit the questions of today: a round asks only those, and the options choose some. The
     /// answers to other questions stay, because another version of the page may have them.
@@ -78,9 +86,36 @@ impl PracticeMemory {
         self
     }
 
-    /// Takes the answers that were given in another tab. The round and the open question of this tab stay.
-    pub fn take_answers(&mut self, other: Self) {
-        self.owed = other.owed;
+    /// Returns the round and the open card.
+    #[must_use]
+    pub fn open_round(&self) -> OpenRound {
+        OpenRound {
+            round: self.round.clone(),
+            card: self.card.clone(),
+        }
+    }
+
+    /// Returns this progress as a tab sees it that has its own round and card. The answers and the options are shared.
+    #[must_use]
+    pub fn with_round(self, OpenRound { round, card }: OpenRound) -> Self {
+        Self { round, card, ..self }
+    }
+
+    /// Takes over what a tab has changed from `before` to `after`, and nothing else. So a tab never undoes what another
+    /// one has stored.
+    pub fn take_change(&mut self, before: &Self, after: &Self) {
+        if after.options != before.options {
+            self.options.clone_from(&after.options);
+        }
+        if after.owed != before.owed {
+            self.owed.clone_from(&after.owed);
+        }
+        if after.round != before.round {
+            self.round.clone_from(&after.round);
+        }
+        if after.card != before.card {
+            self.card.clone_from(&after.card);
+        }
     }
 
     /// The status of the question with that id.

@@ -98,9 +98,25 @@ fn another_tab_brings_its_answers_but_not_its_round() {
     let waiting = drawn(&mut here, 1);
     drawn(&mut there, 2);
     there.answer("b3", false);
-    here.take_answers(there);
+    here = there.with_round(here.open_round());
     assert_eq!(here.status("b3"), QuestionStatus::Missed);
     assert_eq!(here.round().unwrap().waiting, waiting);
+}
+
+#[test]
+fn a_tab_stores_only_what_it_has_changed() {
+    let mut stored = PracticeMemory::default();
+    let idle_tab = stored.clone();
+    drawn(&mut stored, 1);
+    stored.answer_in_round(true);
+    let expected = stored.clone();
+
+    let mut changed = idle_tab.clone();
+    changed.options.seconds = 30;
+    stored.take_change(&idle_tab, &changed);
+    assert_eq!(stored.options.seconds, 30);
+    assert_eq!(stored.open_round(), expected.open_round());
+    assert!(stored.has_answers());
 }
 
 #[test]
