@@ -10,7 +10,7 @@ mod template;
 
 use crate::context::library;
 use futures::executor::block_on;
-use partitura_lesson::SUBJECTS;
+use partitura_lesson::{MOVED, SUBJECTS};
 use rayon::prelude::*;
 use std::fs;
 use std::path::Path;
@@ -62,6 +62,9 @@ pub fn write(site: &Path, address: Option<&str>) -> Result<(), String> {
         .chain(block_on(library::chapter(""))?.linked_chapters())
     {
         folders.push(publish(&chapter::article(&id)?)?);
+    }
+    for (folder, page) in MOVED.iter().map(|moved| template.forwarding_page(moved)) {
+        save(&format!("{folder}index.html"), page.as_bytes())?;
     }
     save("sitemap.xml", template.sitemap(&folders).as_bytes())?;
     save("index.html", template.start_page().as_bytes())

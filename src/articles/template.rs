@@ -4,6 +4,8 @@ use super::{Article, preview};
 use crate::context::article::folder_of;
 use partitura_draw::escaped;
 use partitura_handbook::lesson_address;
+use partitura_lesson::{MovedLesson, question_of};
+use partitura_run::plan::link::MovedLink;
 use partitura_scene::lesson::live;
 
 /// The pairs of delimiters around the parts of `index.html` that an article replaces.
@@ -46,23 +48,7 @@ impl Template {
     pub(super) fn page(&self, article: &Article) -> Result<(String, String), String> {
         let Article { fragment, html, .. } = article;
         let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
-        let up = way_up(&folder);
-        // `replaced` swaps the text between two delimiters. First remove the start page's content, which lies between
-        // `</head>` and the app's styles, and end the head after those styles instead. In the body, Chromium would
-        // fetch them one after the other.
-        let [head_end, _] = START;
-        let page = replaced(&self.start, START, |_| String::new()).replace(head_end, "");
-        let page = page.replace(APP, &format!("</head>\n<body>\n{APP}"));
-        let page = replaced(&page, TITLE, |_| escaped(&article.title) + " · Partitura");
-        let page = replaced(&page, DESCRIPTION, |_| escaped(&article.description));
-        // The article is in a subfolder, so relative URLs have to lead up to the root of the site.
-        let page = page
-            .replace(" href=\"./", &format!(" href=\"{up}"))
-            .replace(" src=\"./", &format!(" src=\"{up}"));
-        // The app must not compete with the article for bandwidth. `static/boot.js` loads it afterwards.
-        let page = page
-            .replace(" rel=\"modulepreload\"", "")
-            .replace(" rel=\"preload\"", "");
+        let page = self.without_content(&folder, &article.title, &article.description);
         // The app and the article are briefly on the page together, and a test id must match only one element.
         let html = replaced(html, [" data-testid=\"", "\""], |_| String::new()).replace(" data-testid=\"\"", "");
         let html = format!(
@@ -75,6 +61,38 @@ impl Template {
             .with_preview(&page, &folder, &article.preview)
             .replace(BEHIND_APP, &(html + BEHIND_APP));
         Ok((folder, page))
+    }
+
+    /// Returns the folder that a merged lesson had, and a page for it. A host's redirect would not know the step, so the
+    /// page starts the app, which opens that step's successor and corrects the address.
+    pub(super) fn forwarding_page(&self, moved: &MovedLesson) -> (String, String) {
+        let folder = format!("lessons/{}/", moved.id);
+        let successor = moved.successors()[0];
+        let question = question_of(successor).unwrap_or(successor);
+        let page = self.without_content(&folder, question, MovedLink::TITLE);
+        let [_, title_end] = TITLE;
+        let canonical = format!("{title_end}\n  <link rel=\"canonical\" href=\"../{successor}/\">");
+        (folder, page.replacen(title_end, &canonical, 1))
+    }
+
+    /// Returns a page for `folder` that only starts the app.
+    fn without_content(&self, folder: &str, title: &str, description: &str) -> String {
+        let up = way_up(folder);
+        // `replaced` swaps the text between two delimiters. First remove the start page's content, which lies between
+        // `</head>` and the app's styles, and end the head after those styles instead. In the body, Chromium would
+        // fetch them one after the other.
+        let [head_end, _] = START;
+        let page = replaced(&self.start, START, |_| String::new()).replace(head_end, "");
+        let page = page.replace(APP, &format!("</head>\n<body>\n{APP}"));
+        let page = replaced(&page, TITLE, |_| escaped(title) + " · Partitura");
+        let page = replaced(&page, DESCRIPTION, |_| escaped(description));
+        // The page is in a subfolder, so relative URLs have to lead up to the root of the site.
+        let page = page
+            .replace(" href=\"./", &format!(" href=\"{up}"))
+            .replace(" src=\"./", &format!(" src=\"{up}"));
+        // The app must not compete with the article for bandwidth. `static/boot.js` loads it afterwards.
+        page.replace(" rel=\"modulepreload\"", "")
+            .replace(" rel=\"preload\"", "")
     }
 
     pub(super) fn start_page(&self) -> String {

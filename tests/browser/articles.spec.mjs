@@ -206,3 +206,15 @@ test.describe("without scripts", () => {
     await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });
 });
+
+test("the folder of a merged lesson leads to the step that has taken its place", async ({ page }) => {
+  for (const [fragment, lesson] of [
+    ["", "hot-partition"],
+    ["#v1;scenario=celebrity-ad;step=3", "salting"],
+  ]) {
+    await page.goto("about:blank");
+    await visit(page, `./lessons/celebrity-ad/${fragment}`);
+    await expect(page).toHaveURL(new RegExp(`/lessons/${lesson}/`));
+    await expect(id(page, "step-number")).toContainText(fragment ? "2" : "1");
+  }
+});
