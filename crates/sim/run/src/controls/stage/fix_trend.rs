@@ -2,7 +2,7 @@
 
 use crate::Run;
 use partitura_engine::base::{Micros, SECOND};
-use partitura_engine::observe::{ConsumerView, DrainTime, LagTrend, NoDrainReason, PartitionProgress};
+use partitura_engine::observe::{ConsumerView, LagTrend, OwnedView, PartitionProgress, PartitionView};
 use partitura_engine::sim::Focus;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -29,24 +29,42 @@ pub enum FixTrend {
 
 impl FixTrend {
     /// Plays `run` on until its trend is clear. `was_behind` says whether it had a backlog before the fix.
-    pub(super) fn play_on(mut run: Run, was_behind: bool) -> Self {
-        let mut trend = Self::read(run.focus());
-        for _ in 1..MAX_READINGS {
-            let was_clear = trend.is_clear(run.focus());
-            run.advance_to(run.now() + READ_EVERY_US, || true);
-            let earlier = std::mem::replace(&mut trend, Self::read(run.focus()));
-            if was_clear && trend == earlier && trend.is_clear(run.focus()) {
-                break;
-            }
+    pub(super) fn play_on(run: Run, was_behind: bool) -> Self {
+        match Self::find(run) {
+            Self::KeepsUp if was_behind => Self::Drains,
+            trend => trend,
         }
-        if trend == Self::KeepsUp && was_behind {
-            return Self::Drains;
-        }
-        trend
     }
 
-    fn read(focus: Focus) -> Self {
-        let all = focus.progress();
+    fn find(mut run: Run) -> Self {
+        let mut readings = Vec::new();
+        let mut earlier = None;
+        for _ in 0..MAX_READINGS {
+            let progress = run.focus().progress();
+            let trend = Self::read(&progress);
+            let is_clear = trend.is_clear(run.focus());
+            if is_clear && earlier.as_ref() == Some(&trend) {
+                return trend;
+            }
+            earlier = is_clear.then_some(trend);
+            readings.push(progress);
+            run.advance_to(run.now() + READ_EVERY_US, || true);
+        }
+
+        // A lag can grow in bursts, between which it stays. That counts if it has gained over the later readings.
+        let later = &readings[readings.len() / 3..];
+        let mut all = run.focus().progress();
+        for (index, now) in all.iter_mut().enumerate() {
+            let mut past = later.iter().filter_map(|reading| reading.get(index)).peekable();
+            let has_gained = past.peek().is_some_and(|first| now.waiting > first.waiting);
+            if now.rates.trend.is_some() && has_gained && past.any(|one| one.rates.trend == Some(LagTrend::Grows)) {
+                now.rates.trend = Some(LagTrend::Grows);
+            }
+        }
+        Self::read(&all)
+    }
+
+    fn read(all: &[PartitionProgress]) -> Self {
         let with = |trend| all.iter().filter(move |one| one.rates.trend == Some(trend));
         // A consumer works on one partition while its others wait, so it is the consumer that has a trend.
         let have_one_owner = |a: &PartitionProgress, b: &PartitionProgress| a.owner.is_some() && a.owner == b.owner;
@@ -74,20 +92,26 @@ impl FixTrend {
 
     /// Whether playing on is unlikely to change this trend of `focus`.
     fn is_clear(&self, focus: Focus) -> bool {
-        let consumers = focus.view().consumers;
-        let is_close = |consumer: &&ConsumerView| consumer.heat_permille.is_some_and(|load| load >= CLOSE_PERMILLE);
-        let mut close_to_capacity = consumers.iter().filter(is_close);
-        match self {
-            // A slower growth elsewhere takes longer to show.
-            Self::Grows(partitions) => close_to_capacity
-                .all(|consumer| consumer.owned.iter().any(|owned| partitions.contains(&owned.partition))),
-            // A trend stays for as long as it does not stand out from chance, unless nothing is processed at all.
-            Self::Stays => {
-                let may_move = |one: &PartitionProgress| one.drain == DrainTime::Never(NoDrainReason::NotFaster);
-                !focus.progress().iter().any(may_move)
-            }
-            Self::Drains | Self::KeepsUp => close_to_capacity.next().is_none(),
+        let view = focus.view();
+        let is_redeploying = focus.desired_setup(focus.group).groups[focus.group] != *focus.group();
+        if is_redeploying || is_held_up(&view.partitions) {
+            return false;
         }
+        let growing = match self {
+            Self::Grows(partitions) => &partitions[..],
+            // A trend stays for as long as it does not stand out from chance.
+            Self::Stays => return false,
+            Self::Drains | Self::KeepsUp => &[],
+        };
+        // A slow growth takes long to show.
+        let may_grow = |consumer: &&ConsumerView| {
+            let trend_of = |owned: &OwnedView| view.partitions.get(usize::from(owned.partition))?.progress.rates.trend;
+            let trends = Vec::from_iter(consumer.owned.iter().filter_map(trend_of));
+            let stays = trends.contains(&LagTrend::Stays) && !trends.contains(&LagTrend::Drains);
+            stays || consumer.heat_permille.is_some_and(|load| load >= CLOSE_PERMILLE)
+        };
+        let is_named = |consumer: &ConsumerView| consumer.owned.iter().any(|owned| growing.contains(&owned.partition));
+        view.consumers.iter().filter(may_grow).all(is_named)
     }
 
     /// The trend in one word, without its partitions.
@@ -99,6 +123,17 @@ impl FixTrend {
             Self::KeepsUp => "",
         }
     }
+}
+
+/// Whether the records are held up: producers wait, a partition is unavailable or has no owner, or its consumer is stuck.
+/// That may end by itself.
+fn is_held_up(partitions: &[PartitionView]) -> bool {
+    let sent_per_s: f64 = partitions.iter().map(|one| f64::from(one.sent_per_s)).sum();
+    let in_per_s: f64 = partitions.iter().map(|one| one.progress.rates.in_per_s).sum();
+    let is_cut_off = |one: &PartitionView| {
+        one.unavailable_since_us.is_some() || one.progress.owner.is_none() || one.progress.rates.is_stalled
+    };
+    2.0 * in_per_s <= sent_per_s || partitions.iter().any(is_cut_off)
 }
 
 impl fmt::Display for FixTrend {

@@ -77,6 +77,14 @@ fn a_lag_that_gains_one_record_a_second_grows() {
 }
 
 #[test]
+fn a_consumer_does_not_keep_up_because_its_producer_is_held_up() {
+    // `close()` waits for its records until 59.6 s.
+    let link = "v1;scenario=slow-follower;revision=1;seed=3;@11=hold-script;@11=crash:b1;\
+                @17.6=redeploy-producers:acks%3D1;@20=rate:220;@20=keys:hot:80;@20=redeploy-consumers:processing.ms%3D15";
+    assert_eq!(trend_of(&table_at(link, 25), Fix::Nothing), "grows in P0");
+}
+
+#[test]
 fn a_run_without_a_backlog_has_no_trend() {
     assert_eq!(trend_of(&table_at(FREE_MODE, 10), Fix::Nothing), "");
 }
