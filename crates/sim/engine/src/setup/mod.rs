@@ -148,7 +148,7 @@ config! {
         /// Where the random numbers of the traffic come from. With own, the arrivals, the keys and the salts each have a
         /// stream of their own, and a transient failure depends only on its record and its attempt. Two runs then get
         /// the same traffic, whatever else differs. With shared, the clients draw from the same stream.
-        #[setting(1995, traffic.random, Run, Choice(&["shared", "own"]), label("random streams of the traffic"))]
+        #[setting(1992, traffic.random, Run, Choice(&["shared", "own"]), label("random streams of the traffic"))]
         pub has_own_traffic_streams: bool = false,
         /// Whether real clients can connect.
         pub serves_clients: bool = false,
