@@ -11,6 +11,8 @@ use std::fmt;
 const READ_EVERY_US: Micros = 4 * SECOND;
 /// The most readings. A load close to a consumer's capacity needs minutes to stand out from chance.
 const MAX_READINGS: u32 = 45;
+/// The longest wait for the clients to find new partitions: the default `metadata.max.age.ms`.
+const MAX_STALE_US: Micros = 300 * SECOND;
 /// From this load on, in thousandths of a consumer's capacity, the lack of a backlog may be chance.
 const CLOSE_PERMILLE: u32 = 900;
 
@@ -37,6 +39,13 @@ impl FixTrend {
     }
 
     fn find(mut run: Run) -> Self {
+        for _ in 0..MAX_STALE_US / READ_EVERY_US {
+            if !has_unknown_partitions(run.focus()) {
+                break;
+            }
+            run.advance_to(run.now() + READ_EVERY_US, || true);
+        }
+
         let mut readings = Vec::new();
         let mut earlier = None;
         for _ in 0..MAX_READINGS {
@@ -123,6 +132,12 @@ impl FixTrend {
             Self::KeepsUp => "",
         }
     }
+}
+
+/// Whether the producers or the consumers may not have found all partitions yet.
+fn has_unknown_partitions(focus: Focus) -> bool {
+    let lacks_an_owner = focus.progress().iter().any(|one| one.owner.is_none());
+    focus.key_routing().stale_for_us.is_some() || (lacks_an_owner && focus.desired_consumers() > 0)
 }
 
 /// Whether the records are held up: producers wait, a partition is unavailable or has no owner, or its consumer is stuck.

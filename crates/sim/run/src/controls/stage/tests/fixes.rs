@@ -85,6 +85,12 @@ fn a_consumer_does_not_keep_up_because_its_producer_is_held_up() {
 }
 
 #[test]
+fn new_partitions_are_judged_once_the_clients_know_them() {
+    let late = table_at(&format!("{HOT_KEY};metadata.max.age.ms=120000"), 15);
+    assert_eq!(trend_of(&late, Fix::MorePartitions), "grows in P5");
+}
+
+#[test]
 fn a_run_without_a_backlog_has_no_trend() {
     assert_eq!(trend_of(&table_at(FREE_MODE, 10), Fix::Nothing), "");
 }
