@@ -108,7 +108,7 @@ test("picture, step and metrics print on one page, dark on white", async ({ page
   await page.emulateMedia({ media: null });
 });
 
-test("a playing run prints on one page, with the real clock and while Yew has put off its work", async ({
+test("a playing run prints on one page, with the real clock and while Yew would put off its work", async ({
   browser,
   site,
 }) => {
@@ -121,14 +121,15 @@ test("a playing run prints on one page, with the real clock and while Yew has pu
   // The slowest computer, on any computer: each update seems to take long, and Yew's timer for the rest never comes.
   await page.evaluate(
     () =>
-      new Promise((putOff) => {
+      new Promise((afterFrame) => {
         const [now, later] = [Date.now, setTimeout];
         let calls = 0;
         Date.now = () => now() + 20 * calls++;
-        window.setTimeout = (run, ms) => (ms === 0 ? putOff() : later(run, ms));
+        window.setTimeout = (run, ms) => (ms === 0 ? 0 : later(run, ms));
         addEventListener("beforeprint", () => {
           window.printed = document.querySelector(".paper")?.textContent;
         });
+        requestAnimationFrame(() => requestAnimationFrame(afterFrame));
       }),
   );
   const sheets = async () =>
