@@ -88,7 +88,7 @@ impl Reducible for PracticeProgress {
                     progress.apply(msg);
                     stored.take_change(&before, &progress.memory);
                 });
-                // The browser has the round that was played last. A reload goes on with that of this tab.
+                // The browser has the round that was played last. A reload continues the round of this tab.
                 let round = progress.memory.open_round();
                 if round != round_before {
                     store::change(|own| *own = Some(round));

@@ -60,7 +60,7 @@ pub struct FlawReport {
     /// The counts of what happened to the records on the path to the database.
     #[serde(rename = "fates")]
     pub outcomes: OutcomeCounts,
-    /// The same for the records that are missing from the database, if that is the violation.
+    /// The outcomes of the records that are missing from the database, if that is the violation.
     pub missing: OutcomeCounts,
     /// Whether the records counted as lost are still in flight when the run ends.
     pub still_waits: bool,

@@ -141,7 +141,7 @@ fn has_unknown_partitions(focus: Focus) -> bool {
 }
 
 /// Whether the records are held up: producers wait, a partition is unavailable or has no owner, or its consumer is stuck.
-/// That may end by itself.
+/// Such a delay may end by itself.
 fn is_held_up(partitions: &[PartitionView]) -> bool {
     let sent_per_s: f64 = partitions.iter().map(|one| f64::from(one.sent_per_s)).sum();
     let in_per_s: f64 = partitions.iter().map(|one| one.progress.rates.in_per_s).sum();
