@@ -1,8 +1,10 @@
 //! The frozen samples in `tests/compat` still mean what its README says.
 
 use crate::*;
-use partitura_exam::{Homework, MockInterview, MockReport, MockRuns, MockSubmission, OnCallMemory, StudentSubmission};
-use partitura_lesson::practice::{PracticeMemory, QuestionBank, QuestionStatus, SavedGuesses};
+use partitura_exam::{
+    Homework, MockInterview, MockReport, MockRuns, MockSubmission, OnCallMemory, StudentSubmission, plan_of,
+};
+use partitura_lesson::practice::{OpenRound, PracticeMemory, QuestionBank, QuestionStatus, SavedGuesses};
 use partitura_lesson::{Drafts, Scenario};
 use std::collections::BTreeMap;
 
@@ -120,6 +122,25 @@ fn the_open_tab_of_each_version_still_edits() {
         let store = Store::open(storage(version, "session-storage.json"), SESSION_FORMATS);
         assert!(store.read::<TabState>().is_editing, "{version}");
     }
+}
+
+#[test]
+fn a_stored_design_opens_with_its_parts() {
+    let store = Store::open(storage("0.3.0", "local-storage.json"), LOCAL_FORMATS);
+    let designs: ChallengeDesigns = store.read();
+    let plan = plan_of("ad-clicks", designs.get("ad-clicks").unwrap()).unwrap();
+    let file = plan.scenario.write_design(&plan.setup().unwrap());
+    assert!(file.contains("consumers:workers"), "{file}");
+}
+
+#[test]
+fn a_tab_continues_its_stored_round() {
+    let store = Store::open(storage("0.3.0", "session-storage.json"), SESSION_FORMATS);
+    let memory = PracticeMemory::default().with_round(store.read::<Option<OpenRound>>().unwrap());
+    let round = memory.round().unwrap();
+    assert_eq!((round.current_number(), round.size()), (Some(3), 10));
+    let card = memory.card(round.current().unwrap());
+    assert_eq!((&*card.notes, card.revealed), ("A “note” of mine", true));
 }
 
 #[test]
