@@ -5,14 +5,14 @@ pub mod frame;
 
 pub use frame::{SiteFrame, SiteSection};
 
-use crate::browser::focus_in_place;
+use crate::browser::{bring_into_view, focus_in_place};
 use gloo::utils::window;
 use web_sys::HtmlElement;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// Returns a ref for the element that gets the initial focus. Whenever `content` changes, the page scrolls to the top
-/// and focuses that element, so that a screen reader announces it.
+/// and focuses that element, so that a screen reader announces it. One that is further down is brought into view.
 #[hook]
 pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
     let first = use_node_ref();
@@ -22,6 +22,7 @@ pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
         if let Some(element) = element.cast::<HtmlElement>() {
             focus_in_place(&element);
         }
+        bring_into_view(&element);
     });
     first
 }

@@ -162,6 +162,12 @@ test.describe("on a phone", () => {
     await page.goBack();
     await expect(line).toBeFocused();
     await expect(line).toBeInViewport();
+    // A new visit has no scroll position that the browser could restore.
+    const lineUrl = page.url();
+    await page.goto("about:blank");
+    await visit(page, lineUrl);
+    await expect(line).toBeFocused();
+    await expect(line).toBeInViewport();
 
     await button(page, "Open all").click();
     await page.emulateMedia({ media: "print" });
