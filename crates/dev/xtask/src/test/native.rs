@@ -10,14 +10,13 @@ use std::process::Command;
 /// The name of each module that has long sweeps, as it appears in the paths of its tests.
 pub(super) const SWEEP: &str = "sweep::";
 
-/// The large crates that `Cargo.toml` optimises. Their unit tests are a second copy of the crate, which takes longer
-/// to optimise than to run without. So each gets a call of Cargo in which it alone has `opt-level = 0`.
-const UNOPTIMISED_UNIT_TESTS: [&str; 5] = [
+/// The large crates that `Cargo.toml` optimises, and whose unit tests are short. Those are a second copy of the crate,
+/// which takes longer to optimise than to run without. So each gets a call of Cargo in which it alone has `opt-level = 0`.
+const UNOPTIMISED_UNIT_TESTS: [&str; 4] = [
     "partitura-engine",
     "partitura-invariants",
     "partitura-keys",
     "partitura-lesson",
-    "partitura-run",
 ];
 
 /// A choice of native tests.
@@ -149,7 +148,7 @@ mod tests {
     #[test]
     fn an_optimised_crate_has_its_unit_tests_in_a_call_of_their_own() {
         let mut tests = NativeTests::all(&Workspace::read().unwrap()).without_sweeps();
-        let chosen = ["partitura-cli", "partitura-run"];
+        let chosen = ["partitura-cli", "partitura-lesson"];
         tests.packages.retain(|package| chosen.contains(&package.name.as_str()));
         let options = |command: &Command| {
             let words: Vec<_> = command.get_args().skip(2).map(|word| word.to_string_lossy()).collect();
@@ -159,8 +158,8 @@ mod tests {
             tests.commands("R").iter().map(options).collect::<Vec<_>>(),
             [
                 "--package=partitura-cli R -- --skip=sweep::",
-                "--package=partitura-run R --test=* -- --skip=sweep::",
-                "--package=partitura-run R --lib --config=profile.test.package.partitura-run.opt-level=0 -- \
+                "--package=partitura-lesson R --test=* -- --skip=sweep::",
+                "--package=partitura-lesson R --lib --config=profile.test.package.partitura-lesson.opt-level=0 -- \
                  --skip=sweep::",
             ]
         );
