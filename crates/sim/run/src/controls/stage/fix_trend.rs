@@ -66,7 +66,9 @@ impl FixTrend {
         for (index, now) in all.iter_mut().enumerate() {
             let mut past = later.iter().filter_map(|reading| reading.get(index)).peekable();
             let has_gained = past.peek().is_some_and(|first| now.waiting > first.waiting);
-            if now.rates.trend.is_some() && has_gained && past.any(|one| one.rates.trend == Some(LagTrend::Grows)) {
+            // If nothing is processed, no gain is by chance.
+            let is_no_chance = now.rates.is_stalled || past.any(|one| one.rates.trend == Some(LagTrend::Grows));
+            if now.rates.trend.is_some() && has_gained && is_no_chance {
                 now.rates.trend = Some(LagTrend::Grows);
             }
         }

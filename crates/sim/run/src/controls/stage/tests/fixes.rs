@@ -85,6 +85,18 @@ fn a_consumer_does_not_keep_up_because_its_producer_is_held_up() {
 }
 
 #[test]
+fn a_lag_that_nobody_reads_grows_although_it_comes_in_rare_jumps() {
+    // The slow disk holds the high watermark back for minutes.
+    let link = "v1;scenario=empty-cluster;seed=42;rate=20;processing.ms=8;@4=consumers:4;@4=rolling-restart;\
+                @4.2=slow-disk:b1:1000;@19.2=consumers:5;@25.2=redeploy-producers:acks%3D0;\
+                @25.4=failure.times:fails%20twice:2;@25.4=send:anna:fails%20twice;@31.4=consumers:6;@32.4=consumers:7;\
+                @32.6=crash:b2;@47.6=stop:c1;@48.6=send.limit:anna:75;@60.6=consumers:8;@60.8=send:pill:poison%20pill;\
+                @60.8=poison:key:pill;@60.8=send:dan:your%20record;@61=own.keys:bella,carla,dan,eva,fred;\
+                @61=own.weights:3,3,3,3,3;@61=keys:weights;@61=rate:15;@61=send.limit:;revision=1";
+    assert_eq!(table_at(link, 76).outcomes[0].trend.word(), "grows");
+}
+
+#[test]
 fn new_partitions_are_judged_once_the_clients_know_them() {
     let late = table_at(&format!("{HOT_KEY};metadata.max.age.ms=120000"), 15);
     assert_eq!(trend_of(&late, Fix::MorePartitions), "grows in P5");
