@@ -2,8 +2,8 @@
 
 use crate::browser::now_ms as now;
 use partitura_keys::{
-    Format, Guess, Import, Importer, Layout, LayoutSource, Refusal, check, detect, detect_as, detect_with_header,
-    detect_written,
+    Format, Guess, Import, Importer, Layout, LayoutSource, Refusal, check, check_assumptions, detect, detect_as,
+    detect_with_header, detect_written,
 };
 use std::cell::Cell;
 use std::rc::Rc;
@@ -155,7 +155,7 @@ async fn import_rows(
     // The layout is detected from the first bytes. `source` says whether the user has chosen where the key is.
     let start = chunk[..chunk.len().min(START_BYTES)].to_vec();
     let source = choice.source();
-    let (layout, guess) = choice.layout(&start);
+    let (layout, mut guess) = choice.layout(&start);
 
     // The data is read in chunks, and parsed in small pieces, so that the import can yield after each time slice.
     let mut importer = Importer::new(layout.clone());
@@ -189,7 +189,10 @@ async fn import_rows(
 
     let import = importer.finish();
     // An import that may have misread the data comes with the reason to refuse it.
-    let refusal = check(&start, &layout, source, &import).err();
+    let mut refusal = check(&start, &layout, source, &import).err();
+    if let (None, Some(guess)) = (&refusal, &mut guess) {
+        refusal = check_assumptions(&start, guess, &import).err();
+    }
     Ok(ImportUpdate::Done(Box::new(FinishedImport {
         import,
         layout,

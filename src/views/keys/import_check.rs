@@ -5,7 +5,8 @@ use super::feed::LayoutChoice;
 use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::icon::{Icon, icon_svg};
-use partitura_keys::{DUMP_COMMAND, Import, Refusal};
+use partitura_format::capitalised;
+use partitura_keys::{DUMP_COMMAND, Guess, Import, Layout, Problem, Refusal};
 use partitura_scene::views::keys::use_own;
 use yew::{Context, Html, html};
 
@@ -27,7 +28,7 @@ impl FirstRecord {
 
 /// Renders what helps the user to check an import: why it was refused, how its first records were read, and a warning
 /// if it is a biased sample.
-pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html {
+pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData, guess: Option<&Guess>) -> Html {
     html! {
         <>
             if let Some(refusal) = &data.refusal {
@@ -43,7 +44,11 @@ pub(super) fn import_check(ctx: &Context<Explorer>, data: &ImportedData) -> Html
             }
             // If only the topic has to be chosen, the drop-down list of topics is the next step.
             if let Some(refusal) = data.refusal.as_ref().filter(|refusal| !refusal.problem.needs_topic()) {
-                { next_steps(ctx, data, refusal) }
+                if refusal.problem == Problem::Ambiguous {
+                    { for guess.and_then(|guess| readings(ctx, guess)) }
+                } else {
+                    { next_steps(ctx, data, refusal) }
+                }
             }
             if let Some(bias) = &data.bias {
                 { alert("keys-bias", bias.warning().into()) }
@@ -59,6 +64,29 @@ pub(super) fn alert(test_id: &'static str, content: Html) -> Html {
             { icon_svg(Icon::Alert) }<span>{ content }</span>
         </p>
     }
+}
+
+/// Renders a button for each of the two ways in which the file can be read.
+fn readings(ctx: &Context<Explorer>, guess: &Guess) -> Option<Html> {
+    let ambiguity = guess.ambiguities.first()?;
+    // Once the fields are chosen, it may still be unclear how they are written.
+    let choice = if ambiguity.is_about_fields(&guess.layout) {
+        LayoutChoice::Fields
+    } else {
+        LayoutChoice::By
+    };
+    let reading = |test_id, text: &str, layout: &Layout| {
+        let layout = Box::new(layout.clone());
+        let read = ctx.link().callback(move |_| ExplorerMsg::Read(choice(layout.clone())));
+        button("quiet", test_id).on(read).text(capitalised(text))
+    };
+    Some(html! {
+        <p class="keys-said">
+            { "Which is right? " }
+            { reading("keys-confirm", &ambiguity.assumed, &guess.layout) }{ " " }
+            { reading("keys-otherwise", &ambiguity.otherwise, &ambiguity.layout) }
+        </p>
+    })
 }
 
 /// Renders the ways out of a refusal: to confirm the keys, to change the format, or to make a new dump.

@@ -27,7 +27,7 @@ impl Explorer {
                 if self.reading.is_some() { { self.progress(ctx) } }
                 if let Some(problem) = &self.problem { { alert("keys-problem", problem.into()) } }
                 if let Some(own) = &self.own {
-                    { import_check(ctx, own) }
+                    { import_check(ctx, own, self.guess.as_ref()) }
                     { self.layout(ctx, own) }
                     if own.refusal.is_none() {
                         { self.assumption(ctx, own) }

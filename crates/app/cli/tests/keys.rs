@@ -69,6 +69,30 @@ fn the_suggested_arguments_answer_the_question() {
 }
 
 #[test]
+fn each_option_that_a_refusal_names_gives_its_reading() {
+    let cities = "customer,city,price\na,Bonn,1\na,Rome,2\nb,Rome,3\nc,Rome,4\n";
+    let nulls = "null\tpaid\nnull\tsent\ncart-1\tnew\n";
+    for (text, readings) in [
+        (cities, [(["--key", "1"], "a"), (["--key", "2"], "Rome")]),
+        (
+            "key,retry_count\na,0\na,1\nb,5\n",
+            [(["--weight", "none"], "a"), (["--weight", "2"], "b")],
+        ),
+        (nulls, [(["--null", "null"], "cart-1"), (["--null", "none"], "null")]),
+    ] {
+        let dump = Temporary::new("two-readings", text);
+        let message = refusal(&dump).replace('\'', "");
+        for (option, hottest) in readings {
+            assert!(message.contains(&format!("add {}", option.join(" "))), "{message}");
+            assert_eq!(report(&dump, &option)["top"][0]["key"], hottest);
+        }
+    }
+    // Another option answers another question.
+    let dump = Temporary::new("two-readings", cities);
+    assert_eq!(keys(&dump, &["--weight", "none"]).status.code(), Some(2));
+}
+
+#[test]
 fn keys_that_are_not_text_are_hashed_as_bytes() {
     // The partitions that Java's producer chose for the number 42 among 6: 4 as text, 0 in 4 bytes, 4 in 8 bytes.
     let numbers = Temporary::new("numbers.txt", "42\n42\nx\n");

@@ -36,7 +36,7 @@ mod stand_in;
 mod workload;
 
 pub use byte_skew::ByteSkew;
-pub use check::{LayoutSource, Problem, Refusal, check};
+pub use check::{LayoutSource, Problem, Refusal, check, check_assumptions};
 pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
 pub use detect::{Ambiguity, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
 pub use import::{

@@ -3,6 +3,7 @@
 mod counts;
 mod data_tools;
 mod dumps;
+mod exports;
 mod files;
 mod import;
 mod messy;

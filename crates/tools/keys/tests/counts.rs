@@ -30,6 +30,14 @@ fn bad_counts_do_not_change_the_layout() {
 }
 
 #[test]
+fn a_bad_first_count_is_not_blamed_on_the_header() {
+    for row in ["anna,", "anna,N/A", "name,pieces"] {
+        let refusal = hottest(&format!("customer,orders\n{row}\n{}", shops())).unwrap_err();
+        assert_eq!((refusal.line.number, refusal.line.excerpt.as_str()), (2, row));
+    }
+}
+
+#[test]
 fn a_mark_among_whole_numbers_separates_thousands() {
     for text in ["key,count\na,830\nb,48.200\n", "key;count\na;830\nb;48,200\n"] {
         assert_eq!(hottest(text).as_deref(), Ok("b"), "{text}");

@@ -2,8 +2,8 @@
 
 use partitura_engine::base::KeyEncoding;
 use partitura_keys::{
-    ClientHash, Guess, Import, Importer, InferredPartitioning, LayoutSource, ONE, Refusal, Weight, check, detect,
-    placed,
+    ClientHash, Guess, Import, Importer, InferredPartitioning, LayoutSource, ONE, Refusal, Weight, check,
+    check_assumptions, detect, placed,
 };
 use serde_json::Value;
 use std::path::PathBuf;
@@ -24,8 +24,9 @@ pub(crate) fn read(bytes: &[u8]) -> (Guess, Import) {
 
 /// Reads and checks a text, and returns its hottest key.
 pub(crate) fn hottest(text: &str) -> Result<String, Refusal> {
-    let (guess, import) = read(text.as_bytes());
+    let (mut guess, import) = read(text.as_bytes());
     check(text.as_bytes(), &guess.layout, LayoutSource::Detected, &import)?;
+    check_assumptions(text.as_bytes(), &mut guess, &import)?;
     Ok(import.keys.key(import.keys.top(1)[0]).to_owned())
 }
 
@@ -81,7 +82,7 @@ fn each_file_has_the_expected_result() {
             "{name}"
         );
         assert_eq!(import.bad.total(), 0, "{name}: {:?}", import.bad);
-        let ask = guess.ambiguity.as_ref().and_then(|doubt| doubt.question);
+        let ask = guess.ambiguities.first().and_then(|doubt| doubt.question);
         assert_eq!(ask, answer["ask"].as_str(), "{name}");
         if let Some(rate) = answer["records_per_second"].as_f64() {
             assert_eq!(import.rate_permille(), Some((rate * 1000.0).round() as u64), "{name}");

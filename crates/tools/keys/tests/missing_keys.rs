@@ -31,7 +31,7 @@ fn a_text_in_the_partition_of_its_hash_is_a_key() {
         for hot in ["null", "None", ""] {
             let text = dump(format, quote, hot, partition_of(hot));
             assert_eq!(hottest(&text).as_deref(), Ok(hot), "{text}");
-            let ambiguity = read(text.as_bytes()).0.ambiguity;
+            let ambiguity = read(text.as_bytes()).0.ambiguities.into_iter().next();
             assert_eq!(ambiguity.and_then(|ambiguity| ambiguity.question), None, "{text}");
         }
     }
@@ -42,7 +42,7 @@ fn a_text_in_one_other_partition_gets_a_question() {
     let text = dump(CONSOLE, "\"", "null", partition_of("null") - 1);
     let (guess, import) = read(text.as_bytes());
     assert_eq!(import.without_key.rows, 60);
-    assert!(guess.ambiguity.unwrap().question.unwrap().contains("share a key"));
+    assert!(guess.ambiguities[0].question.unwrap().contains("share a key"));
 }
 
 #[test]

@@ -664,6 +664,6 @@ fn lines_that_are_lists_are_keys_with_a_question() {
             (partitura_keys::Format::List, 3),
             "{text}"
         );
-        assert!(guess.ambiguity.is_some(), "{text}");
+        assert!(!guess.ambiguities.is_empty(), "{text}");
     }
 }

@@ -114,7 +114,7 @@ impl LayoutArgs {
     /// open. An error message is meant to follow the file's name.
     pub(super) fn layout(&self, start: &[u8]) -> Result<Guess, String> {
         // Detect the layout, except for what `--format` and `--header` state.
-        let guess = match (&self.format, self.header) {
+        let mut guess = match (&self.format, self.header) {
             (None, None) => detect(start),
             (Some(format), None) => detect_as(start, format.clone()),
             (Some(format), Some(header)) => detect_with_header(start, format.clone(), header),
@@ -152,36 +152,30 @@ impl LayoutArgs {
         layout.chosen_topic.clone_from(&self.topic);
 
         // If the arguments chose other fields, detect again how these are written: quotes, encoding, and so on.
-        let guess = if layout == guess.layout {
-            guess
-        } else {
-            detect_written(start, layout)
-        };
-        let mut layout = guess.layout;
-        self.apply_overrides(&mut layout);
+        if layout != guess.layout {
+            let mut about_fields = guess.ambiguities;
+            about_fields.retain(|ambiguity| ambiguity.is_about_fields(&guess.layout) && layout.key == guess.layout.key);
+            guess = detect_written(start, layout);
+            guess.ambiguities.extend(about_fields);
+        }
+        self.apply_overrides(&mut guess.layout);
+        guess
+            .ambiguities
+            .retain_mut(|ambiguity| self.leaves_open(&guess.layout, &mut ambiguity.layout));
+        Ok(guess)
+    }
 
-        // An ambiguity is a second layout that also fits the file. Keep it only if the two layouts still differ after
-        // the arguments are applied to both.
-        let ambiguity = guess.ambiguity.filter(|ambiguity| {
-            let mut other = ambiguity.layout.clone();
-            self.apply_overrides(&mut other);
-            if self.key.is_some() {
-                // Naming the key also accepts the format.
-                if other.format != layout.format {
-                    return false;
-                }
-                other.key.clone_from(&layout.key);
-            }
-            if self.weight.is_some() {
-                other.weight.clone_from(&layout.weight);
-            }
-            other != layout
-        });
-        Ok(Guess {
-            layout,
-            fields: guess.fields,
-            ambiguity,
-        })
+    /// Applies the arguments to `other`, a second layout that fits the file. Returns whether it still differs from `layout`.
+    fn leaves_open(&self, layout: &Layout, other: &mut Layout) -> bool {
+        self.apply_overrides(other);
+        // Naming the key also accepts the format.
+        if self.key.is_some() && (other.format != layout.format || other.key != layout.key) {
+            return false;
+        }
+        if self.weight.is_some() {
+            other.weight.clone_from(&layout.weight);
+        }
+        !arguments(layout, other).is_empty()
     }
 
     /// Overrides `layout` with the options `--as`, `--null`, `--quotes` and `--decimal`.

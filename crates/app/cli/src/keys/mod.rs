@@ -7,7 +7,7 @@ mod report;
 
 use crate::end::Failure;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
-use partitura_keys::{ClientHash, Import, Importer, MAX_PARTITIONS, Partitioner, check, placed};
+use partitura_keys::{ClientHash, Import, Importer, MAX_PARTITIONS, Partitioner, check, check_assumptions, placed};
 use reading::Reading;
 use std::fs::File;
 use std::io::{self, Read, Write as _};
@@ -193,7 +193,7 @@ fn read(args: &Args) -> Result<(Reading, Import), Failure> {
         .take(START_BYTES)
         .read_to_end(&mut start)
         .map_err(cannot)?;
-    let guess = args
+    let mut guess = args
         .choice
         .layout(&start)
         .map_err(|message| Failure::BadInput(format!("{name}: {message}")))?;
@@ -220,13 +220,15 @@ fn read(args: &Args) -> Result<(Reading, Import), Failure> {
     }
     let import = importer.finish();
 
-    let reading = Reading::of(&guess, &import);
     // Refuse a result that looks misread, and say which option would correct it.
-    match check(&start, &guess.layout, args.choice.source(), &import) {
+    let checked = check(&start, &guess.layout, args.choice.source(), &import)
+        .and_then(|()| check_assumptions(&start, &mut guess, &import));
+    let reading = Reading::of(&guess, &import);
+    match checked {
         Ok(()) => Ok((reading, import)),
         Err(refused) => Err(Failure::BadInput(format!(
             "{name}: {}",
-            refusal::message(&refused, &guess.layout, &reading, &import.topics)
+            refusal::message(&refused, &guess, &reading, &import.topics)
         ))),
     }
 }

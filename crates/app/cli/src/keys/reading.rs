@@ -62,7 +62,7 @@ impl Reading {
     /// Describes how the file was read: its format, the role of each field, and the first records as examples.
     pub(super) fn of(guess: &Guess, import: &Import) -> Self {
         let layout = &guess.layout;
-        let ambiguity = guess.ambiguity.as_ref();
+        let ambiguity = guess.ambiguities.first();
         let name = |field: &Field| field_name(&layout.format, field);
         Self {
             format: format_name(&layout.format),

@@ -3,10 +3,12 @@
 //! Detection finds a layout in any text, so it can be wrong. Every line must be accounted for. The keys must then be
 //! confirmed by the user or by the file's partitions, or at least look like keys.
 
+mod assumptions;
 mod binary;
 mod key_text;
 mod refusal;
 
+pub use assumptions::check_assumptions;
 pub(crate) use binary::is_binary;
 pub use refusal::{Problem, Refusal};
 

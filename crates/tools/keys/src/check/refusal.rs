@@ -36,6 +36,8 @@ pub enum Problem {
     SeveralColumns,
     /// Another field could just as well be the key, or the file has only values.
     UnclearKeyField,
+    /// Another layout fits the file, too, and has another hottest key.
+    Ambiguous,
     /// A row in a list of counts may be the sum of the others.
     Total,
     /// The records name several topics, and none was chosen.
@@ -91,6 +93,9 @@ impl Refusal {
             Problem::Labels => format!("What was read as the key in line {line} looks like a label."),
             Problem::SeveralColumns => format!("What was read as the key in line {line} looks like several columns."),
             Problem::UnclearKeyField => format!("It is unclear which part of line {line} is the key, if any."),
+            Problem::Ambiguous => {
+                format!("Line {line} and the others can be read in two ways, with different hottest keys.")
+            }
             Problem::Total => format!("Line {line} looks like a total, not a key. If it is a total, remove it."),
             Problem::SeveralTopics => format!("Line {line} names a second topic. Which topic do you mean?"),
             Problem::UnknownTopic => format!("No record is in the chosen topic. Line {line} names another one."),

@@ -1,6 +1,7 @@
 //! The assumptions behind a guess.
 
-use super::column::{Column, is_number};
+use super::column::Column;
+use super::roles::Roles;
 use super::{names, numbers};
 use crate::layout::{DecimalMark, Layout};
 
@@ -15,6 +16,31 @@ pub struct Ambiguity {
     pub otherwise: String,
     /// The layout for the alternative.
     pub layout: Layout,
+    /// When the assumption may stand without the user's word.
+    pub(crate) condition: Condition,
+}
+
+/// What must hold for an assumption not to decide which key is the hottest.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Condition {
+    /// The file shows that the assumption is right, or the assumption only changes how a key is written.
+    Always,
+    /// Each key has one row.
+    DistinctKeys,
+    /// The rows without a key weigh no more than the hottest key.
+    FewWithoutKey,
+    /// Both layouts have the same hottest key.
+    SameHottestKey,
+}
+
+impl Ambiguity {
+    /// Whether the alternative to `layout` takes the key or the weight from another place, and not only reads them in
+    /// another way.
+    #[must_use]
+    pub fn is_about_fields(&self, layout: &Layout) -> bool {
+        let other = &self.layout;
+        (&other.format, &other.key, &other.weight) != (&layout.format, &layout.key, &layout.weight)
+    }
 }
 
 /// Returns the ambiguity of JSON that has no field for the record's key. Such a file usually has only the values.
@@ -30,11 +56,12 @@ pub(super) fn of_json_key(key: &Column, layout: &Layout) -> Option<Ambiguity> {
             dialect: layout.dialect.clone(),
             ..Layout::list()
         },
+        condition: Condition::Always,
     })
 }
 
-/// Detects the decimal mark of the weights and sets it in `layout`. Returns the ambiguity about the weights, if any.
-pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambiguity> {
+/// Detects the decimal mark of the weights and sets it in `layout`. Returns the ambiguity about it, if any.
+pub(super) fn of_decimal_mark(columns: &[Column], layout: &mut Layout) -> Option<Ambiguity> {
     let weight = columns
         .iter()
         .find(|column| Some(&column.field) == layout.weight.as_ref())?;
@@ -54,38 +81,49 @@ pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Ambig
         DecimalMark::Point
     };
     // `unclear` is a number such as `48.200`, in which the mark was taken for a thousands separator.
-    if let Some(number) = unclear {
-        return Some(Ambiguity {
-            question: Some("is the decimal separator a comma or a point?"),
-            assumed: format!("the decimal separator is {}, so {number} is over 1000", name(mark)),
-            otherwise: format!("the decimal separator is {}", name(other_mark)),
-            layout: Layout {
-                decimal_mark: other_mark,
-                ..layout.clone()
-            },
-        });
-    }
-
-    // A name or a pattern shows that the column is the weight. Otherwise another column of numbers could be.
-    if names::weight(&weight.name) > 0 || weight.kind.is_some() {
-        return None;
-    }
-    let taken = [
-        Some(&layout.key),
-        layout.weight.as_ref(),
-        layout.timestamp.as_ref(),
-        layout.partition.as_ref(),
-    ];
-    let is_free = |column: &&Column| !taken.contains(&Some(&column.field)) && column.is_mostly(is_number);
-    let other = columns.iter().find(is_free);
-    let as_weight = |column: &Column| format!("{} is the weight of each key", column.name.trim());
+    let number = unclear?;
     Some(Ambiguity {
-        question: other.map(|_| "which column has the weight of a key?"),
-        assumed: as_weight(weight),
-        otherwise: other.map_or("each row counts once".to_owned(), as_weight),
+        question: Some("is the decimal separator a comma or a point?"),
+        assumed: format!("the decimal separator is {}, so {number} is over 1000", name(mark)),
+        otherwise: format!("the decimal separator is {}", name(other_mark)),
         layout: Layout {
-            weight: other.map(|other| other.field.clone()),
+            decimal_mark: other_mark,
             ..layout.clone()
         },
+        condition: if weight.texts().any(numbers::is_in_hundreds) {
+            Condition::Always
+        } else {
+            Condition::SameHottestKey
+        },
+    })
+}
+
+/// Returns the ambiguity of a weight that neither a name nor a pattern shows, or of a column that could be one.
+pub(super) fn of_weight(columns: &[Column], roles: &Roles, layout: &Layout) -> Option<Ambiguity> {
+    let column = &columns[roles.weight.or(roles.other_weight)?];
+    let counts = format!("{} is the weight of each key", column.name.trim());
+    let once = "each row counts once".to_owned();
+    let with_weight = |weight| Layout {
+        weight,
+        ..layout.clone()
+    };
+    if roles.weight.is_none() {
+        return Some(Ambiguity {
+            question: Some("does a column count the records of each key?"),
+            assumed: once,
+            otherwise: counts,
+            layout: with_weight(Some(column.field.clone())),
+            condition: Condition::SameHottestKey,
+        });
+    }
+    if names::counts_records(&column.name) || column.kind.is_some() {
+        return None;
+    }
+    Some(Ambiguity {
+        question: None,
+        assumed: counts,
+        otherwise: once,
+        layout: with_weight(None),
+        condition: Condition::DistinctKeys,
     })
 }

@@ -37,10 +37,12 @@ impl Column {
 
     /// Returns whether `is` holds for at least three quarters of the values. The rest may come from malformed rows.
     pub(super) fn is_mostly(&self, is: impl Fn(&str) -> bool) -> bool {
-        let (count, all) = self
-            .texts()
-            .fold((0, 0), |(count, all), text| (count + usize::from(is(text)), all + 1));
-        count > 0 && count * 4 >= all * 3
+        are_mostly(self.texts(), is)
+    }
+
+    /// Returns whether the column has numbers, whatever is wrong with a few of its cells.
+    pub(super) fn has_numbers(&self) -> bool {
+        are_mostly(self.texts().filter(|text| !text.trim().is_empty()), is_number)
     }
 
     /// Returns the number of distinct values and the total number of values.
@@ -54,11 +56,21 @@ impl Column {
         distinct * 4 <= all * 3
     }
 
+    /// Returns whether all rows have the same value.
+    pub(super) fn is_constant(&self) -> bool {
+        self.distinct().0 == 1
+    }
+
     /// Returns whether each value occurs only once.
     pub(super) fn is_distinct(&self) -> bool {
         let (distinct, all) = self.distinct();
         distinct == all
     }
+}
+
+fn are_mostly<'a>(texts: impl Iterator<Item = &'a str>, is: impl Fn(&str) -> bool) -> bool {
+    let (count, all) = texts.fold((0, 0), |(count, all), text| (count + usize::from(is(text)), all + 1));
+    count > 0 && count * 4 >= all * 3
 }
 
 /// Returns whether a text is a number, with a decimal point or a decimal comma. Whole numbers may be larger than a
@@ -178,7 +190,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
 }
 
 /// Returns whether the first row is a header. Its cells must be different and must not look like data. In addition, one
-/// of them is a usual column name, or a column below has only numbers or times.
+/// of them is a usual column name, or a column below has mostly numbers or times.
 pub(super) fn is_header(rows: &[Vec<String>]) -> bool {
     let Some((first, rest)) = rows.split_first() else {
         return false;
@@ -202,10 +214,10 @@ pub(super) fn is_header(rows: &[Vec<String>]) -> bool {
     }
 
     let is_name_above_data = |column: usize| {
-        let mut cells = rest.iter().filter_map(|row| row.get(column)).peekable();
+        let cells = rest.iter().filter_map(|row| row.get(column)).map(String::as_str);
+        let filled = cells.filter(|cell| !cell.trim().is_empty());
         !is_like_number(&first[column])
-            && cells.peek().is_some()
-            && cells.all(|cell| is_like_number(cell) || parse_timestamp(cell).is_some())
+            && are_mostly(filled, |cell| is_like_number(cell) || parse_timestamp(cell).is_some())
     };
     first.iter().any(|cell| names::is_usual(cell)) || (0..first.len()).any(is_name_above_data)
 }

@@ -1,6 +1,6 @@
 //! How the keys of a column are written: missing keys, quotes and encoding.
 
-use super::Ambiguity;
+use super::ambiguity::{Ambiguity, Condition};
 use super::column::Column;
 use crate::distinct::distinct;
 use crate::import::key_of;
@@ -46,8 +46,8 @@ impl<'a> KeySample<'a> {
         }
     }
 
-    /// Detects how the keys are written and updates `layout` accordingly. Returns the most important ambiguity.
-    pub(super) fn read_into(&self, layout: &mut Layout) -> Option<Ambiguity> {
+    /// Detects how the keys are written and updates `layout` accordingly. Returns the ambiguities, the most important first.
+    pub(super) fn read_into(&self, layout: &mut Layout) -> [Option<Ambiguity>; 2] {
         // The candidates are texts such as `null`, which may stand for a missing key. Deciding that means hashing them,
         // so the quotes and the encoding are first detected from the ordinary keys.
         let candidates = self.null_candidates(&layout.format);
@@ -66,8 +66,8 @@ impl<'a> KeySample<'a> {
             notation
         });
         match missing {
-            Some(missing) if is_key || missing.question.is_some() => Some(missing),
-            missing => notation.or(missing),
+            Some(missing) if is_key || missing.question.is_some() => [Some(missing), notation],
+            missing => [notation, missing],
         }
     }
 
@@ -153,6 +153,12 @@ impl<'a> KeySample<'a> {
             assumed,
             otherwise,
             layout: alternative,
+            // Only partitions can tell a missing key from a key with that text.
+            condition: if null_text.is_some() && layout.partition.is_none() {
+                Condition::FewWithoutKey
+            } else {
+                Condition::Always
+            },
         })
     }
 
@@ -248,6 +254,7 @@ impl<'a> KeySample<'a> {
                 key_form: other,
                 ..layout.clone()
             },
+            condition: Condition::Always,
         })
     }
 
@@ -298,6 +305,7 @@ impl<'a> KeySample<'a> {
                 key_form: as_text,
                 ..layout.clone()
             },
+            condition: Condition::Always,
         })
     }
 

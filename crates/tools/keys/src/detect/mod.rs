@@ -21,14 +21,15 @@ mod template;
 mod text;
 
 use crate::layout::{DecimalMark, Field, Format, KeyForm, Layout};
-use ambiguity::{of_json_key, of_weight};
+use ambiguity::{of_decimal_mark, of_json_key, of_weight};
 use column::{Column, columns};
 use form::KeySample;
-use format::{DetectedFormat, FormatAmbiguity};
+use format::DetectedFormat;
 use roles::Roles;
 use start::Start;
 
 pub use ambiguity::Ambiguity;
+pub(crate) use ambiguity::Condition;
 pub(crate) use key_field::is_key_field_unclear;
 pub(crate) use names::is_key;
 pub(crate) use template::is_label;
@@ -56,8 +57,8 @@ pub struct Guess {
     pub layout: Layout,
     /// The fields to choose from.
     pub fields: Vec<FieldGuess>,
-    /// The most important ambiguity in the layout; `None` if there is none.
-    pub ambiguity: Option<Ambiguity>,
+    /// The ambiguities in the layout. The first is the most important, and the only one that a report states.
+    pub ambiguities: Vec<Ambiguity>,
 }
 
 /// Guesses the layout from the start of a file; 64 KB are enough.
@@ -70,21 +71,24 @@ pub fn detect(start: &[u8]) -> Guess {
         ambiguity,
     } = DetectedFormat::in_start(&start);
     let mut guess = guess(&start, format, has_header);
-    // An ambiguity that needs a question to the user outranks one that only states an assumption.
-    let outranks_known = |ambiguity: &FormatAmbiguity| {
-        guess
-            .ambiguity
-            .as_ref()
-            .is_none_or(|known| known.question.is_none() && ambiguity.question.is_some())
-    };
-    if let Some(ambiguity) = ambiguity.filter(outranks_known) {
-        guess.ambiguity = Some(Ambiguity {
+    if let Some(ambiguity) = ambiguity {
+        let is_open = ambiguity.question.is_some();
+        // An ambiguity that needs a question to the user outranks one that only states an assumption.
+        let outranks_known = is_open && guess.ambiguities.first().is_some_and(|known| known.question.is_none());
+        let rank = if outranks_known { 0 } else { guess.ambiguities.len() };
+        let ambiguity = Ambiguity {
             question: ambiguity.question,
             assumed: ambiguity.assumed,
             otherwise: ambiguity.otherwise,
             // The layout under the other format. With `None`, the contents decide whether it has a header.
             layout: self::guess(&start, ambiguity.format, None).layout,
-        });
+            condition: if is_open {
+                Condition::SameHottestKey
+            } else {
+                Condition::Always
+            },
+        };
+        guess.ambiguities.insert(rank, ambiguity);
     }
     guess
 }
@@ -148,25 +152,26 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
         chosen_topic: None,
     };
 
-    // Add how the key and the weights are written. Only one ambiguity is reported: first that the JSON may have no key,
-    // then one about that notation, and last that another column could be the key.
+    // The most important ambiguity is that the JSON may have no key, and the least that another column could be the key.
     let mut guess = written(&columns, layout);
     if guess.layout.format.is_json()
         && let Some(key) = roles.key
     {
-        guess.ambiguity = of_json_key(&columns[key], &guess.layout).or(guess.ambiguity);
+        guess.ambiguities.splice(..0, of_json_key(&columns[key], &guess.layout));
     }
-    if let (None, Some(key), Some(other)) = (&guess.ambiguity, roles.key, roles.other_key) {
+    guess.ambiguities.extend(of_weight(&columns, &roles, &guess.layout));
+    if let (Some(key), Some((other, condition))) = (roles.key, roles.other_key) {
         let named = |index: usize| format!("{} is the key", columns[index].name.trim());
         let with_other = Layout {
             key: columns[other].field.clone(),
             ..guess.layout.clone()
         };
-        guess.ambiguity = Some(Ambiguity {
+        guess.ambiguities.push(Ambiguity {
             question: None,
             assumed: named(key),
             otherwise: named(other),
             layout: written(&columns, with_other).layout,
+            condition,
         });
     }
     guess
@@ -183,11 +188,11 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     layout.key_form = KeyForm::default();
     layout.dialect.skips_initial_space =
         columns.len() > 1 && columns[1..].iter().all(|column| column.name.starts_with(' '));
-    let key_ambiguity = key.and_then(|key| KeySample::new(key, partition, topic, &layout).read_into(&mut layout));
-    let weight_ambiguity = of_weight(columns, &mut layout);
+    let of_key = key.map_or_default(|key| KeySample::new(key, partition, topic, &layout).read_into(&mut layout));
+    let of_weights = of_decimal_mark(columns, &mut layout);
     Guess {
         fields: columns.iter().map(FieldGuess::from_column).collect(),
-        ambiguity: key_ambiguity.or(weight_ambiguity),
+        ambiguities: of_key.into_iter().chain([of_weights]).flatten().collect(),
         layout,
     }
 }

@@ -1,7 +1,7 @@
 //! Infers the meaning of a field from its name.
 
-/// Names of weights, the most likely first.
-const WEIGHTS: [&str; 26] = [
+/// Names that say how many records a row stands for, the most likely first.
+const COUNTS: [&str; 16] = [
     "weight",
     "count",
     "cnt",
@@ -14,10 +14,15 @@ const WEIGHTS: [&str; 26] = [
     "views",
     "requests",
     "share",
-    "percent",
-    "percentage",
     "frequency",
     "freq",
+    "anzahl",
+    "anteil",
+];
+/// Names of numbers that can be the load of a key, and just as well a part of one record.
+const AMOUNTS: [&str; 10] = [
+    "percent",
+    "percentage",
     "rate",
     "load",
     "volume",
@@ -26,8 +31,11 @@ const WEIGHTS: [&str; 26] = [
     "qty",
     "quantity",
     "total",
-    "anzahl",
-    "anteil",
+];
+/// Names of what describes a record. It is never a count, and seldom the key.
+const ATTRIBUTES: [&str; 14] = [
+    "status", "state", "type", "code", "zip", "postcode", "price", "amount", "cost", "currency", "age", "year", "ms",
+    "latency",
 ];
 const TIMES: [&str; 8] = [
     "timestamp",
@@ -56,6 +64,8 @@ const OTHERS: [&str; 12] = [
     "body",
 ];
 
+/// The score of a name such as `id`, which a table has for its own rows.
+pub(super) const ROW_ID: u32 = 4;
 /// The score of a name such as `key.payload`.
 pub(super) const WRAPPED_KEY: u32 = 8;
 
@@ -67,7 +77,7 @@ fn words(name: &str) -> Vec<String> {
         if char.is_uppercase() && before.is_lowercase() {
             words.push(String::new());
         }
-        if matches!(char, '.' | '_' | '-' | ' ' | '#') {
+        if matches!(char, '.' | '_' | '-' | ' ' | '#' | '(' | '*' | ')') {
             words.push(String::new());
         } else if let Some(word) = words.last_mut() {
             word.extend(char.to_lowercase());
@@ -85,18 +95,35 @@ fn last_word(name: &str) -> String {
 /// Returns whether `name` is a common column name.
 pub(super) fn is_usual(name: &str) -> bool {
     let word = last_word(name);
-    [&KEYS[..], &TIMES, &WEIGHTS, &OTHERS]
+    [&KEYS[..], &TIMES, &COUNTS, &AMOUNTS, &ATTRIBUTES, &OTHERS]
         .iter()
         .any(|names| names.contains(&word.as_str()))
 }
 
-/// Returns how likely a name is to mean a weight; 0 if it does not.
-pub(super) fn weight(name: &str) -> usize {
+/// Returns how likely a name is to mean a count of anything, as `retry_count` does; 0 if it does not.
+pub(super) fn count(name: &str) -> usize {
     let word = last_word(name);
-    WEIGHTS
+    COUNTS
         .iter()
         .position(|name| *name == word)
-        .map_or(0, |index| WEIGHTS.len() - index)
+        .map_or(0, |index| COUNTS.len() - index)
+}
+
+/// Returns whether a name means a count of the records themselves: `count`, `num_records`, `message_count`.
+pub(super) fn counts_records(name: &str) -> bool {
+    let own_name = name.rsplit('.').next().unwrap_or(name);
+    let is_about_records = |word: &String| {
+        let is_filler = ["num", "number", "of", "total", "row", "msg"].contains(&word.as_str());
+        is_filler
+            || COUNTS
+                .iter()
+                .any(|count| [*count, count.trim_end_matches('s')].contains(&word.as_str()))
+    };
+    count(name) > 0 && words(own_name).iter().all(is_about_records)
+}
+
+pub(super) fn is_attribute(name: &str) -> bool {
+    ATTRIBUTES.contains(&last_word(name).as_str())
 }
 
 pub(super) fn is_time(name: &str) -> bool {
@@ -129,6 +156,10 @@ pub(super) fn is_value(name: &str) -> bool {
 
 /// Returns whether a name means the record's value or a part of it: `value`, `payload.user.id`.
 pub(super) fn is_in_value(name: &str) -> bool {
+    // `message_count` is no part of a message.
+    if !name.contains('.') && counts_records(name) {
+        return false;
+    }
     let words = words(name);
     let first = words
         .iter()
@@ -158,7 +189,7 @@ pub(super) fn key(name: &str) -> u32 {
         // Some tools write the key as an object, with its text and its encoding.
         "payload" | "value" | "text" | "string" if words.first().is_some_and(|word| word == "key") => WRAPPED_KEY,
         "id" | "uuid" if words.len() > 1 => 6,
-        "id" | "uuid" | "schlüssel" | "keyid" => 4,
+        "id" | "uuid" | "schlüssel" | "keyid" => ROW_ID,
         _ if OTHERS.contains(&last) => 0,
         _ => 1,
     }

@@ -15,7 +15,7 @@ pub(super) fn decimal_mark<'a>(
     let mut has_hundreds = false;
     for text in texts {
         if !text.contains([',', '.']) {
-            has_hundreds |= text.parse().is_ok_and(|number: u32| (100..1000).contains(&number));
+            has_hundreds |= is_in_hundreds(text);
             continue;
         }
         // A number that parses with only one mark votes for it. `48.200` parses with both: as 48.2, and as 48200.
@@ -53,6 +53,11 @@ pub(super) fn decimal_mark<'a>(
         _ if is_usual => (mark, None),
         _ => (mark, ambiguous),
     }
+}
+
+/// Returns whether a text is a whole number of three digits.
+pub(super) fn is_in_hundreds(text: &str) -> bool {
+    text.parse().is_ok_and(|number: u32| (100..1000).contains(&number))
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Detects which columns hold the key, the weight, the timestamp and the partition.
 
+use super::ambiguity::Condition;
 use super::column::{Column, is_like_number, is_number};
 use super::{metadata, names};
 use crate::import::parse_timestamp;
@@ -11,9 +12,11 @@ use partitura_engine::setup::MAX_KEY_BYTES;
 #[derive(Debug, Default)]
 pub(super) struct Roles {
     pub(super) key: Option<usize>,
-    /// Another column that could be the key, if no name decides.
-    pub(super) other_key: Option<usize>,
+    /// Another column that could be the key, and the condition under which it is ruled out.
+    pub(super) other_key: Option<(usize, Condition)>,
     pub(super) weight: Option<usize>,
+    /// A column that could be the weight, although nothing says so.
+    pub(super) other_weight: Option<usize>,
     pub(super) timestamp: Option<usize>,
     pub(super) partition: Option<usize>,
 }
@@ -65,10 +68,10 @@ impl Roles {
         let value = || index_of(FieldKind::Value).or_else(|| index_of(FieldKind::JsonValue));
         Self {
             key: index_of(FieldKind::Key).or_else(value),
-            other_key: None,
             weight: index_of(FieldKind::Count),
             timestamp: index_of(FieldKind::Timestamp),
             partition: index_of(FieldKind::Partition),
+            ..Self::default()
         }
     }
 
@@ -96,42 +99,89 @@ impl Roles {
             };
             (0..columns.len()).filter(is_free).collect()
         };
-        let best = |candidates: Vec<usize>, score: fn(&Column) -> usize| {
-            // `max_by_key` returns the last maximum, so the reverse order gives the first column.
-            let scored = candidates
-                .into_iter()
-                .rev()
-                .map(|column_index| (score(&columns[column_index]), column_index));
-            scored
-                .filter(|(score, _)| *score > 0)
-                .max_by_key(|(score, _)| *score)
-                .map(|(_, column_index)| column_index)
-        };
 
-        let timestamp = by_contents(FieldKind::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
+        let timestamp =
+            by_contents(FieldKind::Timestamp).or_else(|| best(columns, &free(&[partition, offset]), timestamp_score));
         let taken = [partition, offset, timestamp];
         let weight = if is_record {
             None
+        } else if let Some(named) = best(columns, &free(&taken), weight_score) {
+            Some(named)
+        } else if timestamp.is_none() {
+            counts_of_list(columns, &free(&taken))
         } else {
-            best(free(&taken), weight_score).or_else(|| numbers_of_keys(columns, &free(&taken)))
+            None
         };
-        let taken = [partition, offset, timestamp, weight];
-        let key = best(free(&taken), key_score).or_else(|| free(&taken).first().copied());
+        let rest = free(&[partition, offset, timestamp, weight]);
+        let (key, other_key) = keys(columns, &rest).unzip();
 
-        let is_text = |column_index: &usize| (TEXT..).contains(&key_score(&columns[*column_index]));
-        // A name scores above 1 if it suggests a key. If none does, another text column is offered as an alternative.
-        let is_named = key.is_none_or(|key| names::key(&columns[key].name) > 1);
-        let other_key =
-            best(free(&[&taken[..], &[key]].concat()), key_score).filter(|other| !is_named && is_text(other));
+        // Without a weight, distinct keys are all equally hot, which is seldom what the file is for.
+        let are_distinct = key.is_some_and(|key| is_list_of_keys(&columns[key]));
+        let could_count = |index: &usize| {
+            let column = &columns[*index];
+            Some(*index) != key && may_count(column) && (are_distinct || names::count(&column.name) > 0)
+        };
+        let lacks_weight = weight.is_none() && !is_record;
         Self {
             // If every column has another role, the first one is the key, too.
             key: key.or((!columns.is_empty()).then_some(0)),
-            other_key,
+            other_key: other_key.flatten(),
             weight,
+            other_weight: if lacks_weight {
+                rest.into_iter().find(could_count)
+            } else {
+                None
+            },
             timestamp,
             partition,
         }
     }
+}
+
+/// Returns the first of the `candidates` with the highest score, unless that is 0.
+fn best(columns: &[Column], candidates: &[usize], score: fn(&Column) -> usize) -> Option<usize> {
+    // `max_by_key` returns the last maximum.
+    let scored = candidates.iter().rev().map(|&index| (score(&columns[index]), index));
+    let best = scored.filter(|(score, _)| *score > 0).max_by_key(|(score, _)| *score);
+    best.map(|(_, index)| index)
+}
+
+/// Chooses the key among the `free` columns. Also returns another column that could be the key.
+fn keys(columns: &[Column], free: &[usize]) -> Option<(usize, Option<(usize, Condition)>)> {
+    let best_of = |is_candidate: &dyn Fn(usize) -> bool| {
+        let candidates = Vec::from_iter(free.iter().copied().filter(|index| is_candidate(*index)));
+        best(columns, &candidates, key_score).filter(|index| key_score(&columns[*index]) >= TEXT)
+    };
+    let mut key = best(columns, free, key_score).or(free.first().copied())?;
+    if names::is_key(&columns[key].name) {
+        return Some((key, None));
+    }
+
+    // The ids of the rows themselves are the key only if no other column looks like one.
+    let mut row_ids = None;
+    if names::key(&columns[key].name) == names::ROW_ID
+        && columns[key].is_distinct()
+        && let Some(repeating) = best_of(&|index| columns[index].repeats() && !columns[index].is_constant())
+    {
+        row_ids = Some(std::mem::replace(&mut key, repeating));
+    }
+
+    // A table without a header has a check of its own, `is_key_field_unclear`.
+    let is_rival = |index: usize| {
+        let column = &columns[index];
+        let is_as_likely = key_score(column) >= key_score(&columns[key]) || columns[key].is_distinct();
+        index != key && is_as_likely && !column.is_unnamed() && !column.is_distinct() && !column.is_constant()
+    };
+    if let Some(rival) = best_of(&is_rival) {
+        return Some((key, Some((rival, Condition::SameHottestKey))));
+    }
+    // A name scores above 1 if it suggests a key.
+    let other = if names::key(&columns[key].name) > 1 {
+        row_ids
+    } else {
+        best_of(&|index| index != key)
+    };
+    Some((key, other.map(|other| (other, Condition::Always))))
 }
 
 /// Returns how likely a column is to be the timestamp; 0 if it is not.
@@ -149,37 +199,49 @@ fn timestamp_score(column: &Column) -> usize {
 }
 
 fn weight_score(column: &Column) -> usize {
-    if column.is_mostly(is_like_number) {
-        names::weight(&column.name)
+    if names::counts_records(&column.name) && column.is_mostly(is_like_number) {
+        names::count(&column.name)
     } else {
         0
     }
 }
 
-/// Finds the first column of numbers beside texts that occur only once: these numbers are counts.
-/// `free` lists the columns that have no role yet.
-fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
+/// Returns whether a column has numbers, and its name allows them to be counts.
+fn may_count(column: &Column) -> bool {
     // A name scores above 1 if it suggests a key.
-    let is_count = |column_index: &&usize| {
-        columns[**column_index].is_mostly(is_number) && names::key(&columns[**column_index].name) <= 1
+    let is_other = names::key(&column.name) > 1 || names::is_attribute(&column.name) || timestamp_score(column) > 0;
+    column.has_numbers() && !is_other
+}
+
+fn is_list_of_keys(column: &Column) -> bool {
+    column.cells.len() > 1 && column.is_distinct()
+}
+
+/// Returns the column of the counts, if the `free` columns are only distinct keys and a number for each.
+fn counts_of_list(columns: &[Column], free: &[usize]) -> Option<usize> {
+    // A trailing separator or a bad row adds a column that is all but empty.
+    let is_filled = |index: &usize| {
+        let column = &columns[*index];
+        2 * column.texts().filter(|text| !text.trim().is_empty()).count() > column.cells.len()
     };
-    let key = columns.iter().position(|column| !column.is_mostly(is_number))?;
-    let is_counted = columns[key].cells.len() > 1 && columns[key].is_distinct();
-    if !is_counted {
+    let [first, second] = Vec::from_iter(free.iter().copied().filter(is_filled))[..] else {
         return None;
-    }
-    let column_index = free.iter().find(is_count).copied()?;
+    };
+    let (key, count) = match [first, second].map(|index| may_count(&columns[index])) {
+        [false, true] => (first, second),
+        [true, false] => (second, first),
+        _ => return None,
+    };
 
     // Repeated numbers in front of texts may be keys, unless they are in descending order.
-    let (distinct, all) = columns[column_index].distinct();
+    let counts = &columns[count];
+    let (distinct, all) = counts.distinct();
     // The numbers are compared as texts, so a longer one is larger.
-    let goes_down = || {
-        columns[column_index]
-            .texts()
-            .is_sorted_by(|one, next| one.len() > next.len() || one.len() == next.len() && one >= next)
-    };
-    let may_be_keys = column_index < key && columns[column_index].is_unnamed() && 2 * distinct <= all;
-    (!may_be_keys || goes_down()).then_some(column_index)
+    let goes_down = counts
+        .texts()
+        .is_sorted_by(|one, next| (one.len(), one) >= (next.len(), next));
+    let may_be_keys = count < key && counts.is_unnamed() && 2 * distinct <= all && !goes_down;
+    (is_list_of_keys(&columns[key]) && !may_be_keys).then_some(count)
 }
 
 /// The score of a text column whose name does not mean a key.
@@ -192,7 +254,7 @@ fn key_score(column: &Column) -> usize {
     if name_score != 1 {
         return 2 * name_score;
     }
-    // Otherwise the contents decide. The best is an unnamed column whose values repeat, then text, numbers, and a payload.
+    // Otherwise the contents decide. The best is an unnamed column whose values repeat, then text, numbers, and the rest.
     let (distinct, all) = column.distinct();
     let is_text = column.texts().any(|text| !is_number(text));
     let is_json = |text: &str| text.starts_with(['{', '[']) && text.contains('"');
@@ -200,9 +262,10 @@ fn key_score(column: &Column) -> usize {
     if column.is_unnamed() && !is_payload && 2 * distinct <= all {
         return TEXT + 1;
     }
-    match (is_text, is_payload) {
+    let describes_record = is_payload || names::is_attribute(&column.name) || timestamp_score(column) > 0;
+    match (is_text, describes_record) {
         (true, false) => TEXT,
-        (true, true) => 1,
-        (false, _) => 2,
+        (false, false) => 2,
+        (_, true) => 1,
     }
 }

@@ -160,7 +160,8 @@ pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
         assumed,
         otherwise,
         layout: other,
-    } = guess.ambiguity.as_ref()?;
+        ..
+    } = guess.ambiguities.first()?;
     // If the user has switched to the other layout, the two swap roles.
     let (assumed, otherwise, other) = match layout {
         layout if *layout == guess.layout => (assumed, otherwise, other),
