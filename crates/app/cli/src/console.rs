@@ -75,6 +75,9 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
         for line in decoded_stdin().lines() {
             let line = line.map_err(|error| Failure::BadInput(format!("standard input: {error}")))?;
             console.borrow_mut().enter(Some(&line))?;
+            if console.borrow().terminal.has_exited() {
+                break;
+            }
         }
     }
     let mut console = console.borrow_mut();
@@ -206,6 +209,9 @@ fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
                 console.play()?;
             }
             Err(error) => return Err(failure(error)),
+        }
+        if console.terminal.has_exited() {
+            return Ok(());
         }
     }
 }

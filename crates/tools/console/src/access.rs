@@ -4,8 +4,11 @@
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::thrown::{JavaException, Outcome};
+use partitura_engine::base::Micros;
 use partitura_engine::command::Fields;
 use partitura_engine::wire::{Acl, AclOperation, AdminApi, Login, Permissions, ResourceType};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 /// The property of a simulated client that names its user.
 pub(crate) const USER: &str = "signed.in.as";
@@ -22,12 +25,28 @@ fn credential<'f>(properties: &'f Fields, name: &str) -> Option<&'f str> {
     of_java().or_else(|| properties.get(format!("sasl.{name}")))
 }
 
-/// Returns the hash that the cluster stores for a password, or the default password unchanged. Links contain the hash,
-/// so it is far too short to reveal the password.
-pub(crate) fn password_hash(password: &str) -> String {
-    match password {
-        Login::PASSWORD => password.to_owned(),
-        _ => format!("{:x}", md5::compute(password))[..4].to_owned(),
+/// The passwords that were set in this terminal, by what the cluster stores in their place. That is in the run's link, so
+/// it says nothing about the password.
+#[derive(Debug, Default)]
+pub(crate) struct Passwords(RefCell<BTreeMap<String, String>>);
+
+impl Passwords {
+    /// Returns what the cluster stores for a password that is set at the time `now`.
+    pub(crate) fn stand_in(&self, password: &str, now: Micros) -> String {
+        if password == Login::PASSWORD {
+            return password.to_owned();
+        }
+        let mut known = self.0.borrow_mut();
+        // The time tells it from the passwords of the terminal that has written the link.
+        let stand_in = format!("set-{now}-{}", known.len());
+        known.insert(stand_in.clone(), password.to_owned());
+        stand_in
+    }
+
+    fn matches(&self, stored: &str, password: &str) -> bool {
+        // A link of release 0.2.0 has the start of a hash.
+        let is_hash = stored.len() == 4 && format!("{:x}", md5::compute(password)).starts_with(stored);
+        stored == password || is_hash || self.0.borrow().get(stored).is_some_and(|known| known == password)
     }
 }
 
@@ -82,8 +101,7 @@ impl Call<'_> {
         };
 
         let password = credential(properties, "password").unwrap_or_default();
-        // The cluster normally stores a hash, but the default password is stored as it is.
-        if stored.is_some_and(|stored| stored == password || stored == password_hash(password)) {
+        if stored.is_some_and(|stored| self.passwords.matches(stored, password)) {
             self.user = Some(user.to_owned());
             return Ok(());
         }

@@ -1,5 +1,6 @@
 //! One invocation of a tool: its options, its files, its output, and its connection to the cluster.
 
+use crate::access::Passwords;
 use crate::clock;
 use crate::data_folder::Location;
 use crate::hash_order::{TopicPartition, sorted};
@@ -23,6 +24,7 @@ pub(crate) struct Call<'c> {
     pub(crate) run: &'c mut dyn Run,
     pub(crate) screen: &'c Screen,
     pub(crate) files: &'c StringMap,
+    pub(crate) passwords: &'c Passwords,
     /// The tool's name, followed by its arguments.
     pub(crate) words: &'c [String],
     /// Standard input; `None` if it is the terminal.

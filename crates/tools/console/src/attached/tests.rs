@@ -164,6 +164,18 @@ fn no_password_is_in_the_link() {
 }
 
 #[test]
+fn two_passwords_give_the_same_link() {
+    let [one, other] = ["wonderland", "looking-glass"].map(|password| {
+        let mut typist = Typist::new();
+        typist.out(&format!(
+            "kafka-configs $B --alter --user carol --add-config 'SCRAM-SHA-256=[password={password}]'"
+        ));
+        typist.run.run.plan().actions.clone()
+    });
+    assert_eq!(one, other);
+}
+
+#[test]
 fn a_new_topic_can_be_shown_with_its_consumer() {
     let mut typist = Typist::new();
     typist.out(

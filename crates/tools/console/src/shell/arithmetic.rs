@@ -1,6 +1,15 @@
 //! Arithmetic expansion (`$((…))`) and brace expansion (`{1..10}`).
 
-use super::{MAX_NUMBERS, StringMap};
+use super::{MAX_NUMBERS, StringMap, is_name, pattern, whole_number};
+use regex_lite::Regex;
+use std::sync::LazyLock;
+
+/// Returns whether `text` has the syntax that [`evaluate`] reads.
+pub(super) fn is_expression(text: &str) -> bool {
+    static EXPRESSION: LazyLock<Regex> =
+        LazyLock::new(|| pattern(r"^\s*([-+]?\s*\$?\w+\s*([-+*/%]\s*[-+]?\s*\$?\w+\s*)*)?$"));
+    EXPRESSION.is_match(text) && !text.contains("++") && !text.contains("--")
+}
 
 /// Evaluates an expression of integers, variables and `+ - * / %`. Returns `None` for any other syntax, an overflow or
 /// a division by zero.
@@ -36,11 +45,10 @@ fn operand<'t>(text: &'t str, variables: &StringMap) -> Option<(i64, &'t str)> {
     let (word, rest) = unsigned.split_at(unsigned.find(['+', '-', '*', '/', '%']).unwrap_or(unsigned.len()));
     let word = word.trim().trim_start_matches('$');
     let number: i64 = match variables.get(word) {
-        Some(value) => value.parse().ok()?,
-        None if word.is_empty() => return None,
+        Some(value) => whole_number(value)?,
         // An unset variable counts as 0.
-        None if word.chars().all(|next| next.is_ascii_alphabetic() || next == '_') => 0,
-        None => word.parse().ok()?,
+        None if is_name(word) => 0,
+        None => whole_number(word)?,
     };
     let signed = if text.starts_with('-') {
         number.checked_neg()?
@@ -50,17 +58,12 @@ fn operand<'t>(text: &'t str, variables: &StringMap) -> Option<(i64, &'t str)> {
     Some((signed, rest))
 }
 
-/// Expands a range such as `{1..10}`, and returns any other word unchanged. Stops at `MAX_NUMBERS + 1` numbers, one
-/// more than a loop accepts.
-pub(super) fn expand_range(word: String) -> Vec<String> {
-    let bounds = word.strip_prefix('{').and_then(|rest| {
-        let (first, last) = rest.strip_suffix('}')?.split_once("..")?;
-        Some(first.parse::<i64>().ok()?..=last.parse().ok()?)
-    });
-    match bounds {
-        Some(numbers) => numbers.take(MAX_NUMBERS + 1).map(|one| one.to_string()).collect(),
-        None => vec![word],
-    }
+/// Expands a range such as `{1..10}`. `None` for any other word, and for more than `MAX_NUMBERS` numbers.
+pub(super) fn range(word: &str) -> Option<Vec<String>> {
+    let (first, last) = word.strip_prefix('{')?.strip_suffix('}')?.split_once("..")?;
+    let numbers = whole_number(first)?..=whole_number(last)?;
+    let is_supported = !numbers.is_empty() && numbers.clone().nth(MAX_NUMBERS).is_none();
+    is_supported.then(|| numbers.map(|one| one.to_string()).collect())
 }
 
 #[cfg(test)]

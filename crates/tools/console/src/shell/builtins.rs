@@ -1,6 +1,6 @@
 //! The shell's built-in commands, as opposed to Kafka's tools.
 
-use super::{MAX_BYTES, MAX_NUMBERS, awk, condition, filters, folders};
+use super::{MAX_NUMBERS, awk, condition, filters, folders, printing};
 use crate::call::Call;
 use crate::clock;
 use crate::job::Job;
@@ -36,7 +36,8 @@ xargs, and the simple uses of grep, awk, sed, cut, head, tail, sort, uniq and wc
 pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
     Some(match name {
         "act" => act,
-        "echo" | "printf" => echo,
+        "echo" => printing::echo,
+        "printf" => printing::printf,
         "sleep" => sleep,
         "await-exit" => await_exit,
         "[" | "[[" => condition::test,
@@ -125,6 +126,11 @@ fn date(call: &mut Call) -> Outcome {
     let text = specifiers
         .into_iter()
         .fold(text, |text, (specifier, range)| text.replace(specifier, &date[range]));
+    if let Some((_, other)) = text.split_once('%') {
+        return Err(Stop::Unsupported(format!(
+            "This date has no %{other:.1}. It has %F, %T, %Y, %m, %d, %H, %M, %S, %s and %3N."
+        )));
+    }
     call.out(&text);
     Ok(())
 }
@@ -145,64 +151,11 @@ fn seq(call: &mut Call) -> Outcome {
         _ => return Err(usage_error()),
     };
     let numbers = (first..=last).step_by(step);
-    if numbers.clone().nth(MAX_NUMBERS).is_some() || !format.contains("%g") {
+    if numbers.clone().nth(MAX_NUMBERS).is_some() || !format.contains("%g") || format.matches('%').count() > 1 {
         return Err(usage_error());
     }
     numbers.for_each(|number| call.out(&format.replace("%g", &number.to_string())));
     Ok(())
-}
-
-/// Runs `echo` or `printf`. `printf` repeats its format for the values, so its output needs a limit.
-fn echo(call: &mut Call) -> Outcome {
-    let is_printf = call.words[0] == "printf";
-    let flag = call
-        .words
-        .get(1)
-        .filter(|word| !is_printf && matches!(word.as_str(), "-e" | "-n"));
-    let rest = if flag.is_some() {
-        &call.words[2..]
-    } else {
-        &call.words[1..]
-    };
-    let mut text = match rest {
-        [format, values @ ..] if is_printf && format.len().saturating_mul(values.len()) > MAX_BYTES => {
-            return Err(Stop::Unsupported("printf prints at most 2 MB.".to_owned()));
-        }
-        [format, values @ ..] if is_printf && !values.is_empty() => formatted(format, values),
-        _ => rest.join(" "),
-    };
-    if is_printf || flag.is_some_and(|flag| flag == "-e") {
-        text = text.replace("\\n", "\n").replace("\\t", "\t");
-    }
-    call.print(&text);
-    let omits_newline = is_printf || flag.is_some_and(|flag| flag == "-n");
-    if !omits_newline {
-        call.print("\n");
-    }
-    Ok(())
-}
-
-/// Substitutes the values for `%s` and `%d`, as `printf` does. The format is repeated until all values are used.
-fn formatted(format: &str, values: &[String]) -> String {
-    let format = format.replace("%d", "%s");
-    let parts: Vec<&str> = format.split("%s").collect();
-    let placeholders = parts.len() - 1;
-    // Follows each literal part with a value. The last part and any placeholder without a value get an empty one.
-    let fill = |values: &[String]| {
-        let values = values
-            .iter()
-            .map(String::as_str)
-            .take(placeholders)
-            .chain(std::iter::repeat(""));
-        parts
-            .iter()
-            .zip(values)
-            .flat_map(|(part, value)| [*part, value])
-            .collect::<String>()
-    };
-    // A format without placeholders is printed once.
-    let values_per_round = if placeholders == 0 { values.len() } else { placeholders };
-    values.chunks(values_per_round).map(fill).collect()
 }
 
 /// Runs `act ACTION`, which applies an action of the simulator to the run, such as `crash:b2`.
@@ -269,6 +222,7 @@ fn sleep(call: &mut Call) -> Outcome {
     let seconds = call
         .words
         .get(1)
+        .filter(|_| call.words.len() == 2)
         .and_then(|word| parse_seconds(word.trim_end_matches('s')).ok());
     let wrong = || Stop::Unsupported("sleep takes up to 86400 seconds, as in sleep 10.".to_owned());
     let time_us = seconds.filter(|time_us| *time_us <= DAY_US).ok_or_else(wrong)?;

@@ -4,8 +4,7 @@ use super::find_file;
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop};
 
-/// Runs `[ … ]` or `[[ … ]]`. Always returns `Stop::Exit`: with status 0 if the test holds, 1 if it does not, and 2 if
-/// it is not understood.
+/// Runs `[ … ]` or `[[ … ]]`. The status is 0 if the test holds, and 1 if it does not.
 pub(super) fn test(call: &mut Call) -> Outcome {
     let words: Vec<&str> = call.words.iter().map(String::as_str).collect();
     let result = match &words[..] {
@@ -15,13 +14,10 @@ pub(super) fn test(call: &mut Call) -> Outcome {
         ["[", inner @ .., "]"] | ["[[", inner @ .., "]]"] => holds(call, inner),
         _ => None,
     };
-    if result.is_none() {
-        call.note(
-            "This [ … ] takes one test: -z, -n, -f, -e or -s; = or != between texts; or -eq, -ne, -lt, -le, -gt or \
-             -ge between whole numbers.",
-        );
-    }
-    Err(Stop::Exit(result.map_or(2, |holds| i32::from(!holds))))
+    let refusal = "This [ … ] takes one test: -z, -n, -f, -e or -s; = or != between texts; or -eq, -ne, -lt, -le, -gt or \
+                   -ge between whole numbers.";
+    let holds = result.ok_or_else(|| Stop::Unsupported(refusal.to_owned()))?;
+    Err(Stop::Exit(i32::from(!holds)))
 }
 
 /// Evaluates the words between the brackets. Returns `None` if the test is not supported, or a number is invalid.

@@ -15,6 +15,12 @@ const SWITCHES: &str = "rm tty stdin interactive detach privileged init quiet no
     read-only command attach force now wait all build remove-orphans use-aliases publish-all all-namespaces watch \
     follow";
 
+/// The options of `exec` and `run` that are implemented, or that make no difference to a simulated cluster.
+const OPTIONS_OF_EXEC: &str = "i t T u w v p e h l c n f q rm tty stdin interactive privileged init quiet no-deps no-TTY \
+    no-tty service-ports read-only command attach build use-aliases publish-all env user workdir volume mount publish \
+    hostname add-host network net link name label labels platform pull memory cpus entrypoint namespace container \
+    context kubeconfig image image-pull-policy restart pod-running-timeout";
+
 fn is_kubernetes(name: &str) -> bool {
     is_among(name, "kubectl oc")
 }
@@ -59,6 +65,14 @@ pub(super) fn launch(tool: &str, arguments: &[String], names: &BrokerNames, worl
     // A `Launch::Note` is a hint for the user and an exit status.
     match verb {
         "exec" | "run" | "rsh" | "debug" => inside(tool, verb, rest),
+        "stop" | "kill" | "restart"
+            if let Some(signal) = option_values(rest, "-s --signal").pop()
+                && !(verb == "kill" && is_among(&signal, "9 KILL SIGKILL")) =>
+        {
+            Launch::Refusal(format!(
+                "This {tool} {verb} has no --signal {signal}. Use kill, stop, pause or unpause."
+            ))
+        }
         "stop" | "kill" | "start" | "restart" | "pause" | "unpause" | "rm" => {
             control_brokers(verb, rest, are_pods, names, world)
         }
@@ -115,13 +129,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         _ => name.clone(),
     };
 
-    let entrypoint = rest
-        .iter()
-        .enumerate()
-        .find_map(|(index, word)| match word.strip_prefix("--entrypoint")? {
-            "" => rest.get(index + 1).map(String::as_str),
-            value => value.strip_prefix('='),
-        });
+    let entrypoint = option_values(rest, "--entrypoint").pop();
     // If `name` is an image, this is the tool that it is named after: `kcat` for `confluentinc/cp-kcat:7`.
     let image = command_name(name)
         .split(':')
@@ -131,7 +139,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
     // The command is the entrypoint, else what follows the `--` of `kubectl`, else begins at the first known command.
     let mut before_options = after.iter().take_while(|word| !word.starts_with('-'));
     let words = if let Some(entrypoint) = entrypoint.filter(|entrypoint| !entrypoint.is_empty()) {
-        [&[entrypoint.to_owned()], after].concat()
+        [&[entrypoint], after].concat()
     } else if is_kubernetes(tool)
         && let Some(dashes) = rest.iter().position(|word| word == "--")
     {
@@ -151,12 +159,18 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         skip_options(after, "nc").to_vec()
     };
 
+    // `kubectl` also takes options between the name and `--`.
+    let own = &rest[..rest.len().saturating_sub(words.len()).max(rest.len() - after.len())];
+    let variables = option_values(own, "-e --env");
     match words.first() {
         // Without a command, `oc rsh` opens a shell. Anything else only starts a container, as does `run` with `sleep`
         // or `tail`.
         None if verb == "rsh" => Launch::Inside(container, vec!["sh".to_owned()]),
         None => Launch::Note(RUNS_ALREADY.to_owned(), 0),
         Some(first) if verb == "run" && is_among(first, "sleep tail") => Launch::Note(RUNS_ALREADY.to_owned(), 0),
+        Some(_) if let Some(option) = own.iter().find(|word| is_missing_option(word)) => Launch::Refusal(format!(
+            "This {tool} {verb} has no {option}. Its command runs in the foreground, on the shared files."
+        )),
         // `kubectl run` was given a kcat image, so these options are for kcat.
         Some(first)
             if first.starts_with('-')
@@ -166,8 +180,32 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         {
             Launch::Inside(container, [&["kcat".to_owned()], &words[..]].concat())
         }
-        Some(_) => Launch::Inside(container, words),
+        Some(_) if variables.is_empty() => Launch::Inside(container, words),
+        Some(_) => Launch::Inside(container, [vec!["env".to_owned()], variables, words].concat()),
     }
+}
+
+fn is_missing_option(word: &str) -> bool {
+    match word.split('=').next().unwrap_or_default().strip_prefix('-') {
+        None | Some("-") => false,
+        Some(long) if long.starts_with('-') => !is_among(&long[1..], OPTIONS_OF_EXEC),
+        // What follows the letter of an option with a value is that value.
+        Some(short) => !short
+            .trim_start_matches(['i', 't', 'T', 'q'])
+            .chars()
+            .take(1)
+            .all(|letter| is_among(&letter.to_string(), OPTIONS_OF_EXEC)),
+    }
+}
+
+/// Returns the values of the options with these `names`, which follow them after a space or `=`.
+fn option_values(words: &[String], names: &str) -> Vec<String> {
+    let value = |(index, word): (usize, &String)| match word.split_once('=') {
+        Some((name, value)) if is_among(name, names) => Some(value.to_owned()),
+        _ if is_among(word, names) => words.get(index + 1).cloned(),
+        _ => None,
+    };
+    words.iter().enumerate().filter_map(value).collect()
 }
 
 fn brokers(world: &World) -> impl Iterator<Item = BrokerId> {
@@ -195,9 +233,8 @@ fn list(names: &BrokerNames, world: &World, of_pods: bool) -> Launch {
 
 /// The seconds between SIGTERM and SIGKILL. Docker gives 10 by default, and Kubernetes 30.
 fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
-    let parts = words.iter().flat_map(|word| word.split('='));
-    let mut from_option = parts.skip_while(|part| !is_among(part, "-t --time --timeout --grace-period"));
-    let given = from_option.nth(1).and_then(|seconds| seconds.parse().ok());
+    let given = option_values(words, "-t --time --timeout --grace-period").pop();
+    let given = given.and_then(|seconds| seconds.parse().ok());
     given.unwrap_or(if are_pods { 30 } else { 10 })
 }
 

@@ -1,5 +1,6 @@
 //! The filters of a pipe, with their most common options. Each reads standard input or files.
 
+use super::printing::unescaped;
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop};
 use partitura_format::joined;
@@ -203,7 +204,7 @@ pub(super) fn wc(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "lwc")?;
     let text = text(call, &flags.rest)?;
     let counts = [
-        ('l', text.lines().count()),
+        ('l', text.matches('\n').count()),
         ('w', text.split_whitespace().count()),
         ('c', text.len()),
     ];
@@ -311,16 +312,9 @@ pub(super) fn cut(call: &mut Call) -> Outcome {
 /// Runs `tr FROM [TO]`: replaces characters, deletes them with `-d`, and squeezes repeats with `-s`.
 pub(super) fn tr(call: &mut Call) -> Outcome {
     let mut flags = Flags::parse(call.words, "ds")?;
-    let mut next_set = || {
-        let set = flags
-            .take_first()
-            .replace("\\n", "\n")
-            .replace("\\t", "\t")
-            .replace("\\r", "\r");
-        set.chars().collect::<Vec<_>>()
-    };
-    let from = next_set();
-    let to = next_set();
+    let mut next_set = || unescaped(flags.take_first()).map(|set| Vec::from_iter(set.chars()));
+    let from = next_set().map_err(Stop::Unsupported)?;
+    let to = next_set().map_err(Stop::Unsupported)?;
     // A range such as `a-z` or a class such as `[:upper:]` has at least three characters.
     if from.len() > 2 && from.iter().any(|next| matches!(next, '-' | '[')) {
         return Err(Stop::Unsupported(
@@ -385,7 +379,9 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
 /// Passes the input through unchanged, for commands that only affect layout: `less`, `column -t` and `jq .`.
 pub(super) fn unchanged(call: &mut Call) -> Outcome {
     let mut rest: Vec<&String> = call.words[1..].iter().filter(|word| !word.starts_with('-')).collect();
-    if call.words[0] == "jq" {
+    if call.words[0] == "cat" {
+        Flags::parse(call.words, "")?;
+    } else if call.words[0] == "jq" {
         if !rest.is_empty() && rest.remove(0) != "." {
             let line = "jq is not simulated. Leave it out, or pick parts with grep -o.";
             return Err(Stop::Unsupported(line.to_owned()));

@@ -23,19 +23,10 @@ pub(super) fn ls(call: &mut Call) -> Outcome {
         }
         None if path == "." => call.files.keys().cloned().collect(),
         None if find_file(call.files, path).is_some() => vec![path.to_owned()],
-        // The path is a prefix, as in `ls orders*`.
         None => {
-            let names: Vec<String> = call
-                .files
-                .keys()
-                .filter(|name| name.starts_with(path))
-                .cloned()
-                .collect();
-            if names.is_empty() {
-                let line = "This terminal has your own files, bin, and the brokers' data in /var/lib/kafka/data.";
-                return Err(Stop::Unsupported(line.to_owned()));
-            }
-            names
+            let line = "This terminal has your own files, bin, and the brokers' data in /var/lib/kafka/data.";
+            call.note(line);
+            return Err(Stop::Exit(2));
         }
     };
     sorted(names).iter().for_each(|name| call.out(name));

@@ -3,7 +3,7 @@
 use super::containers::{self, is_container_tool};
 use super::pasted::mend_dashes;
 use super::program::quoted;
-use super::{MAX_NUMBERS, Program, Session, advice, builtin, find_file};
+use super::{MAX_NUMBERS, Program, Session, advice, assignment, builtin, find_file};
 use crate::tools;
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::sim::World;
@@ -21,6 +21,8 @@ pub(crate) enum Launch {
     Shell,
     /// Print this hint, and exit with this status.
     Note(String, i32),
+    /// The command is not implemented, for this reason.
+    Refusal(String),
 }
 
 const SHELLS: &str = "bash sh zsh ash dash cmd powershell pwsh source .";
@@ -95,8 +97,10 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
         // shell.
         _ if is_among(&name, PREFIXES) => {
             let inner = from_command().unwrap_or(rest);
+            let before = &rest[..rest.len() - inner.len()];
+            let assignments = before.iter().filter(|word| assignment(word).is_some());
             if inner.first().is_some_and(|word| !word.starts_with('-')) {
-                again(inner)
+                again(&Vec::from_iter(assignments.chain(inner).cloned()))
             } else {
                 Launch::Shell
             }
@@ -240,7 +244,7 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
             }
             // These options are accepted, but have no effect.
             ("r" | "t" | "P", _) => {}
-            _ => return Launch::Note(format!("This xargs has no {option}. It has -I, -n and -L."), 1),
+            _ => return Launch::Refusal(format!("This xargs has no {option}. It has -I, -n and -L.")),
         }
     }
 

@@ -10,14 +10,40 @@ pub(crate) struct Program {
     pub(crate) iterations: VecDeque<Iteration>,
     /// Whether the last iteration repeats until Ctrl-C.
     pub(crate) repeats: bool,
-    /// The variables of a `while read` loop. Each input line is read into them, and starts one iteration.
-    pub(crate) reads: Vec<String>,
+    /// Set for a `while read` loop, in which each input line starts one iteration.
+    pub(crate) reads: Option<Read>,
     /// Whether the commands were built from standard input, which is therefore not passed on to them.
     pub(crate) takes_input: bool,
     /// The time after which the program is interrupted as if by Ctrl-C (`timeout`).
     pub(crate) timeout_us: Option<Micros>,
     /// The branch to follow after `iterations`, if those are the condition of an `if`, `while` or `until`.
     pub(crate) branch: Option<Branch>,
+}
+
+/// The `read` command of a loop.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Read {
+    /// The variables, which get one word of the line each. The last one gets the rest.
+    pub(crate) names: Vec<String>,
+    /// Whether `IFS` is empty, so that the line is one word.
+    pub(crate) keeps_spaces: bool,
+}
+
+impl Read {
+    fn variables(&self, line: &str) -> Vec<(String, String)> {
+        let spaces: &[char] = if self.keeps_spaces { &[] } else { &[' ', '\t'] };
+        let mut rest = line.trim_matches(spaces);
+        let mut variables = Vec::new();
+        for (index, name) in self.names.iter().enumerate() {
+            let (word, after) = match rest.split_once(spaces) {
+                Some(parts) if index + 1 < self.names.len() => parts,
+                _ => (rest, ""),
+            };
+            variables.push((name.clone(), word.to_owned()));
+            rest = after.trim_start_matches(spaces);
+        }
+        variables
+    }
 }
 
 /// The commands that an `if`, `while` or `until` runs, depending on the exit status of its condition.
@@ -81,29 +107,33 @@ impl Program {
         }
     }
 
-    /// Creates a loop that runs `text` once for each value. The variables in `names` get one word of the value each,
-    /// and the last one gets the rest.
-    pub(crate) fn for_each<'v>(names: &[String], values: impl Iterator<Item = &'v str>, text: &str) -> Self {
+    /// Creates a loop that runs `text` once with each set of variables.
+    pub(crate) fn for_each(rounds: impl Iterator<Item = Vec<(String, String)>>, text: &str) -> Self {
         let text: Rc<str> = text.into();
-        let round = |value: &str| {
-            let words = value
-                .splitn(names.len(), char::is_whitespace)
-                .chain(std::iter::repeat(""));
-            Iteration {
-                variables: names.iter().cloned().zip(words.map(str::to_owned)).collect(),
-                text: text.clone(),
-            }
+        let round = |variables| Iteration {
+            variables,
+            text: text.clone(),
         };
         Self {
-            iterations: values.map(round).collect(),
+            iterations: rounds.map(round).collect(),
             ..Self::default()
         }
+    }
+
+    /// Returns the commands of the first iteration, and those of the branches.
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &str> {
+        let branches = self
+            .branch
+            .iter()
+            .flat_map(|branch| [&branch.on_success, &branch.on_failure]);
+        let first = self.iterations.front().map(|iteration| &*iteration.text);
+        first.into_iter().chain(branches.flatten().map(String::as_str))
     }
 
     /// Whether this block sets `$?` to 0 before any of its commands runs. `while true` and `while read` do, because
     /// their condition has succeeded. A loop without iterations succeeds, too.
     pub(crate) fn resets_status(&self) -> bool {
-        self.repeats || !self.reads.is_empty() || self.iterations.is_empty()
+        self.repeats || self.reads.is_some() || self.iterations.is_empty()
     }
 
     pub(crate) fn made_of_input(self) -> Self {
@@ -115,8 +145,8 @@ impl Program {
 
     /// Returns this program with the iterations that `while read` makes of this input.
     pub(crate) fn reading(self, input: &str) -> Self {
-        match self.iterations.front() {
-            Some(round) if !self.reads.is_empty() => Self::for_each(&self.reads, input.lines(), &round.text),
+        match (&self.reads, self.iterations.front()) {
+            (Some(read), Some(round)) => Self::for_each(input.lines().map(|line| read.variables(line)), &round.text),
             _ => self,
         }
     }

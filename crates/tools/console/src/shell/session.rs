@@ -1,6 +1,7 @@
 //! The state that the commands of a terminal share: files, variables and aliases. None of it is saved in a run's link.
 
 use super::{MAX_BYTES, MAX_FILES};
+use crate::access::Passwords;
 use crate::broker_names::BrokerNames;
 use crate::data_folder::Location;
 use crate::screen::{Screen, Stream};
@@ -17,27 +18,41 @@ pub(crate) struct Session {
     pub(crate) files: StringMap,
     pub(crate) variables: StringMap,
     pub(crate) aliases: StringMap,
+    pub(crate) passwords: Passwords,
     /// The container that the user entered with `docker exec -it NAME bash`.
     pub(crate) container: Option<String>,
     pub(crate) names: BrokerNames,
     /// Number of pipelines that have started.
     pub(crate) pipelines: u64,
-    /// Number of rounds that the `for` and `while read` loops of the typed line have begun.
+    /// Number of rounds that the loops of the typed line have begun.
     pub(crate) rounds: u32,
+    /// Why the rest of the typed line does not run, if so.
+    pub(crate) ending: Option<Ending>,
+}
+
+/// A reason for commands to end early.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Ending {
+    /// `exit` ends the innermost subshell.
+    Exit,
+    /// The line has something that is not implemented, so its later commands could do harm.
+    Refusal,
 }
 
 impl Default for Session {
     fn default() -> Self {
         Self {
             files: StringMap::new(),
-            variables: ["KAFKA_HOME", "PWD"]
+            variables: ["HOME", "KAFKA_HOME", "PWD"]
                 .map(|name| (name.to_owned(), HOME.to_owned()))
                 .into(),
             aliases: StringMap::new(),
+            passwords: Passwords::default(),
             container: None,
             names: BrokerNames::default(),
             pipelines: 0,
             rounds: 0,
+            ending: None,
         }
     }
 }
@@ -114,8 +129,12 @@ impl Session {
                 let folder = self.location(None).absolute(names.next().map_or(HOME, String::as_str));
                 self.set_variable("PWD", &folder);
             }
-            // `exit` only leaves the shell of a container.
-            "exit" => self.container = None,
+            "set" if words.get(1).is_some_and(|word| word.starts_with(['-', '+'])) => {
+                screen.line(
+                    Stream::Note,
+                    &format!("This terminal has no options, so {} has no effect.", words.join(" ")),
+                );
+            }
             // `set NAME=VALUE` is how cmd.exe assigns a variable.
             "alias" | "set" => {
                 let texts = if words[0] == "set" {

@@ -28,7 +28,8 @@ const DONE: [(&str, &str); 4] = [
 const OTHERS: [(&str, &str); 33] = [
     (
         "kill pkill killall kafka-server-stop",
-        "Here, act crash:b2 kills broker 2. Use stop:b2 for a clean stop, and start:b2 to start it.",
+        "Only the brokers run in the background here, and Ctrl-C ends a tool. act crash:b2 kills broker 2. Use stop:b2 for a \
+        clean stop, and start:b2 to start it.",
     ),
     (
         "systemctl service brew supervisorctl",

@@ -8,7 +8,7 @@ use crate::hosts::TAKEN_FOR;
 use crate::prompt::Prompt;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{MAX_FILES, Session, ShellParseError, first_pipeline, joined_lines, without_prompt};
+use crate::shell::{Ending, MAX_FILES, Session, ShellParseError, check, joined_lines, without_prompt};
 use partitura_engine::sim::World;
 use process::Process;
 use script::Script;
@@ -106,6 +106,12 @@ impl Terminal {
         self.status
     }
 
+    /// Whether the last line has ended with `exit`, so that the rest of a script must not run.
+    #[must_use]
+    pub fn has_exited(&self) -> bool {
+        self.session.ending == Some(Ending::Exit)
+    }
+
     /// Returns the output printed since the last call.
     pub fn take_output(&mut self) -> Vec<(Stream, String)> {
         self.screen.take()
@@ -156,6 +162,9 @@ impl Terminal {
                 let Some(status) = ended else { return };
                 self.script = None;
                 self.status = status;
+                if self.has_exited() {
+                    self.typed.clear();
+                }
             } else if let Some(line) = self.typed.pop_front() {
                 // Ctrl-D does nothing at the shell's prompt.
                 if let Some(line) = line {
@@ -192,17 +201,17 @@ impl Terminal {
             Some(before) => joined_lines(&before, line),
             None => without_prompt(line),
         };
-        // Parse the text without running it, only to see whether its last command is complete.
-        let mut rest = text.clone();
-        while !rest.is_empty() {
-            match first_pipeline(&rest, &self.session.variables, None) {
-                Ok((_, _, after)) => rest = after,
-                Err(ShellParseError::Incomplete) => {
-                    self.incomplete_command = Some(text);
-                    return;
-                }
-                // The script reports the error when it gets there.
-                Err(_) => break,
+        self.session.ending = None;
+        match check(&text, &self.session) {
+            Ok(()) => {}
+            Err(ShellParseError::Incomplete) => {
+                self.incomplete_command = Some(text);
+                return;
+            }
+            Err(error) => {
+                self.screen.line(Stream::Note, &error.reason());
+                self.status = 1;
+                return;
             }
         }
         // A pasted Kafka command may still have the `#` of a root prompt, which makes it a comment.

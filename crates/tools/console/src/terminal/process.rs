@@ -6,7 +6,7 @@ use crate::job::Job;
 use crate::options::Options;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{StringMap, advice, builtin};
+use crate::shell::{Session, advice, builtin};
 use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::Tool;
 use crate::{obsolete, tools};
@@ -27,6 +27,8 @@ pub(super) struct Process {
     state: State,
     started_us: Option<Micros>,
     has_said_why: bool,
+    /// Whether a command of the shell has met something that it does not implement.
+    pub(super) is_refused: bool,
     /// The broker that the tool is connected to.
     broker: BrokerId,
     user: Option<String>,
@@ -61,6 +63,7 @@ impl Process {
             state: State::Due(0),
             started_us: None,
             has_said_why: false,
+            is_refused: false,
             // A tool replaces this when it connects.
             broker: BrokerId(1),
             user: None,
@@ -99,9 +102,9 @@ impl Process {
         }
     }
 
-    pub(super) fn interrupt(&mut self, run: &mut dyn Run, files: &StringMap) {
+    pub(super) fn interrupt(&mut self, run: &mut dyn Run, session: &Session) {
         if self.job().is_some() {
-            self.step(run, files, true);
+            self.step(run, session, true);
         } else {
             self.held.take();
             self.state = State::Ended(130);
@@ -109,12 +112,12 @@ impl Process {
     }
 
     /// Returns the exit status, once the command has ended.
-    pub(super) fn poll(&mut self, run: &mut dyn Run, files: &StringMap) -> Option<i32> {
+    pub(super) fn poll(&mut self, run: &mut dyn Run, session: &Session) -> Option<i32> {
         if matches!(self.state, State::Due(at) if at <= run.world().now()) {
-            self.step(run, files, false);
+            self.step(run, session, false);
         }
         if matches!(self.state, State::Runs(_) | State::Awaits { .. }) {
-            self.step(run, files, false);
+            self.step(run, session, false);
         }
         if let State::Ended(status) = self.state {
             Some(status)
@@ -125,14 +128,15 @@ impl Process {
 
     /// Starts the command, polls its job or checks its changes, depending on the state, and moves to the next state.
     /// Output collects in `held`, and the user sees it only after `release`.
-    fn step(&mut self, run: &mut dyn Run, files: &StringMap, is_interrupted: bool) {
+    fn step(&mut self, run: &mut dyn Run, session: &Session, is_interrupted: bool) {
         let now = run.world().now();
         let refusals_before = run.world().refused_requests();
         let waited_us = now.saturating_sub(*self.started_us.get_or_insert(now));
         let mut call = Call {
             run,
             screen: &self.held,
-            files,
+            files: &session.files,
+            passwords: &session.passwords,
             words: &self.words,
             input: self.input.as_deref(),
             location: &self.location,
@@ -198,6 +202,8 @@ impl Process {
             }
             Err(Stop::Unsupported(line)) => {
                 call.note(&line);
+                // A tool or an action can fail because of the cluster's state, which a script may expect.
+                self.is_refused = self.tool.is_none() && !["act", "await-exit", "link"].contains(&&*self.words[0]);
                 1
             }
         };

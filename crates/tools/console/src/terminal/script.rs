@@ -5,19 +5,17 @@ use crate::call::Call;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{
-    Branch, Flags, Launch, ListOperator, MAX_BYTES, Program, Session, ShellParseError, Stage, find_file,
-    first_pipeline, launch,
+    Branch, Ending, Flags, Launch, ListOperator, MAX_BYTES, MAX_DEPTH, Program, Session, ShellParseError, Stage,
+    StringMap, Target, assignment, check, find_file, first_pipeline, launch,
 };
 use partitura_engine::base::{BrokerId, Micros, Random};
 use partitura_engine::sim::World;
 use partitura_format::joined;
 use std::collections::VecDeque;
 
-/// The maximum nesting depth of scripts.
-const MAX_DEPTH: usize = 16;
 /// The maximum number of iterations of `while` and `until`. A script must end even if its condition never changes.
 const MAX_ITERATIONS: u32 = 1_000;
-/// The maximum number of rounds of all `for` and `while read` loops in one command line, because nested loops multiply.
+/// The maximum number of rounds of all loops in one command line, because nested loops multiply.
 const MAX_ROUNDS: u32 = 100_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
@@ -41,6 +39,8 @@ pub(super) struct Script {
     /// The running command. The later commands of its pipeline are in `stages`.
     stage: Stage,
     stages: VecDeque<Stage>,
+    /// The variables that hold again after the running command, if that is a subshell.
+    outer_variables: Option<StringMap>,
     /// The standard output of the command, if that goes to a pipe or a file.
     piped: String,
     has_explained_pipe: bool,
@@ -115,7 +115,7 @@ impl Script {
 
     fn interrupt_command(&mut self, run: &mut dyn Run, session: &Session) {
         match &mut self.running {
-            Some(Running::Process(process)) => process.interrupt(run, &session.files),
+            Some(Running::Process(process)) => process.interrupt(run, session),
             Some(Running::Script(inner) | Running::Substitution(inner)) => inner.interrupt(run, session),
             _ => self.status = 130,
         }
@@ -134,7 +134,13 @@ impl Script {
         loop {
             if let Some(running) = &mut self.running {
                 let (exit_status, output) = match running {
-                    Running::Process(process) => (process.poll(run, &session.files), process.take_output()),
+                    Running::Process(process) => {
+                        let status = process.poll(run, session);
+                        if process.is_refused {
+                            session.ending = Some(Ending::Refusal);
+                        }
+                        (status, process.take_output())
+                    }
                     Running::Script(inner) | Running::Substitution(inner) => {
                         (inner.poll(run, session, budget), inner.screen.take())
                     }
@@ -149,6 +155,8 @@ impl Script {
                     return None;
                 };
                 self.end_stage(status, session, run.world());
+            } else if session.ending.is_some() {
+                return Some(self.status);
             } else if std::mem::take(&mut self.is_negated) {
                 // A pipeline with `!` in front has ended.
                 self.status = i32::from(self.status == 0);
@@ -156,8 +164,8 @@ impl Script {
                 *budget = budget.checked_sub(1)?;
                 self.start_pipeline(session, run.world());
             } else if let Some(iteration) = self.program.iterations.pop_front() {
-                if !iteration.variables.is_empty() && !self.begin_round(session) {
-                    continue;
+                if !iteration.variables.is_empty() || self.program.takes_input {
+                    self.count_round(session);
                 }
                 self.rest = Some((ListOperator::Always, iteration.text.to_string()));
                 iteration
@@ -174,7 +182,7 @@ impl Script {
                 }
             } else if let Some(branch) = self.program.branch.take() {
                 // The condition of an `if` or a loop has run, and its status decides what follows.
-                self.follow(branch);
+                self.follow(branch, session);
             } else {
                 return Some(if self.has_timed_out {
                     TIMED_OUT_STATUS
@@ -185,29 +193,23 @@ impl Script {
         }
     }
 
-    /// Counts a round of a loop. Past [`MAX_ROUNDS`], ends the loop instead and returns `false`.
-    fn begin_round(&mut self, session: &mut Session) -> bool {
+    /// Counts a round of a loop, and ends the line past [`MAX_ROUNDS`].
+    fn count_round(&mut self, session: &mut Session) {
         session.rounds += 1;
-        if session.rounds <= MAX_ROUNDS {
-            return true;
+        if session.rounds > MAX_ROUNDS {
+            self.refuse("These loops have had 100,000 rounds, so they end here.", session);
         }
-        self.program = Program::default();
-        self.status = 1;
-        // The loops around this one end, too, and say nothing.
-        if session.rounds == MAX_ROUNDS + 1 {
-            self.fail(Stream::Note, "These loops have had 100,000 rounds, so they end here.");
-        }
-        false
     }
 
     /// Continues after the condition of an `if` or a loop.
-    fn follow(&mut self, branch: Branch) {
+    fn follow(&mut self, branch: Branch, session: &mut Session) {
         self.choices += 1;
         if !self.program.choose(branch, self.status) {
             self.status = 0;
         } else if self.choices > MAX_ITERATIONS {
-            self.program = Program::default();
-            self.fail(Stream::Note, "This loop has had 1,000 rounds, so it ends here.");
+            self.refuse("This loop has had 1,000 rounds, so it ends here.", session);
+        } else if self.program.branch.is_some() {
+            self.count_round(session);
         }
     }
 
@@ -237,7 +239,7 @@ impl Script {
         };
         // A skipped pipeline is still parsed to find its end, but its substitutions do not run. `self.outputs` has the
         // results of those `$(…)` that have run so far.
-        match first_pipeline(&text, variables, should_run.then_some(&self.outputs)) {
+        match first_pipeline(&text, session, should_run.then_some(&self.outputs)) {
             Ok((stages, next_operator, rest)) => {
                 // An assignment exits with the status of its last `$(…)`, or with 0 if it has none.
                 if std::mem::take(&mut self.outputs).is_empty() {
@@ -258,33 +260,43 @@ impl Script {
                 // Run the substitution first, without input or redirections. The pipeline is then parsed again.
                 self.rest = Some((operator, text));
                 self.stage = Stage::default();
+                self.enter_subshell(session);
                 self.running = self
-                    .inner(Program::once(&commands), None, self.previous_status, world)
+                    .inner(Program::once(&commands), None, self.previous_status, session, world)
                     .map(Running::Substitution);
             }
-            Err(ShellParseError::Invalid(why)) => self.fail(Stream::Note, why),
-            Err(ShellParseError::Incomplete) => self.fail(Stream::Note, "The command is not complete."),
+            Err(error) => self.refuse(&error.reason(), session),
         }
     }
 
-    fn fail(&mut self, stream: Stream, line: &str) {
-        self.screen.line(stream, line);
+    /// Ends the whole line, and says why.
+    fn refuse(&mut self, why: &str, session: &mut Session) {
+        self.screen.line(Stream::Note, why);
         self.status = 1;
-        self.stages.clear();
-        self.outputs.clear();
+        session.ending = Some(Ending::Refusal);
     }
 
-    /// Creates the nested script that runs `program`, with `status` as its first `$?`. Fails this script and returns
+    /// Keeps the variables as they are now, for when the next command has ended.
+    fn enter_subshell(&mut self, session: &Session) {
+        self.outer_variables.get_or_insert_with(|| session.variables.clone());
+    }
+
+    /// Creates the nested script that runs `program`, with `status` as its first `$?`. Refuses the line and returns
     /// `None` if the nesting is too deep.
-    fn inner(&mut self, program: Program, input: Option<String>, status: i32, world: &World) -> Option<Box<Self>> {
+    fn inner(
+        &mut self,
+        program: Program,
+        input: Option<String>,
+        status: i32,
+        session: &mut Session,
+        world: &World,
+    ) -> Option<Box<Self>> {
         if self.depth == MAX_DEPTH {
-            self.fail(Stream::Note, "Too many commands are inside each other.");
-            self.program = Program::default();
-            self.rest = None;
+            self.refuse("Too many commands are inside each other.", session);
             return None;
         }
         // A `while read` loop turns each line of the input into an iteration, so its body gets no input.
-        let is_read_loop = !program.reads.is_empty();
+        let is_read_loop = program.reads.is_some();
         Some(Box::new(Self {
             deadline_us: program.timeout_us.map(|time_us| world.now().saturating_add(time_us)),
             program: program.reading(input.as_deref().unwrap_or_default()),
@@ -301,30 +313,40 @@ impl Script {
         let Some(mut stage) = self.stages.pop_front() else {
             return;
         };
-        // All variables belong to the session, so `export` is just its assignments. It always succeeds.
-        if stage.words.first().is_some_and(|name| name == "export") {
-            stage.words.remove(0);
-            self.output_status = 0;
-            stage.words.retain(|word| word.contains('='));
-        }
-        // Apply the leading `NAME=VALUE` words. An assignment has the exit status of its last `$(…)`.
-        while let Some((name, value)) = stage.words.first().and_then(|word| word.split_once('=')) {
-            session.set_variable(name, value);
-            stage.words.remove(0);
-            self.status = self.output_status;
-        }
-
         // Read the file of `< FILE`.
         let input = match stage.from.take() {
             Some(name) if name == "/dev/null" => Some(String::new()),
             Some(name) if find_file(&session.files, &name).is_none() => {
-                self.fail(Stream::Err, &format!("{name}: No such file or directory"));
+                self.screen
+                    .line(Stream::Err, &format!("{name}: No such file or directory"));
+                self.status = 1;
                 return self.screen.line(Stream::Note, crate::obsolete::NO_FILE);
             }
             from => from.and_then(|name| find_file(&session.files, &name).map(str::to_owned)),
         };
         // A file takes precedence over a here-document, and that over the pipe.
         let input = input.or(stage.here.take()).or(piped);
+
+        if let Some((Target::File(name), false)) = &stage.errors_to {
+            session.write_file(name, String::new(), &self.screen);
+        }
+
+        // All variables are exported, so `export` is just its assignments. It always succeeds.
+        if stage.words.first().is_some_and(|name| name == "export") {
+            self.output_status = 0;
+            stage.words.retain(|word| assignment(word).is_some());
+        }
+        // The leading `NAME=VALUE` words hold only for the command behind them, if there is one.
+        let assignments = stage.words.iter().map_while(|word| assignment(word)).count();
+        if stage.is_subshell || (1..stage.words.len()).contains(&assignments) {
+            self.enter_subshell(session);
+        }
+        for (name, value) in stage.words.iter().map_while(|word| assignment(word)) {
+            session.set_variable(name, value);
+            // An assignment has the exit status of its last `$(…)`.
+            self.status = self.output_status;
+        }
+        stage.words.drain(..assignments);
 
         // A stage is a compound command, such as a loop, or else a simple command.
         let block = stage.block.take();
@@ -339,9 +361,9 @@ impl Script {
                 } else {
                     self.previous_status
                 };
-                self.inner(program, input, status, world).map(Running::Script)
+                self.inner(program, input, status, session, world).map(Running::Script)
             }
-            None if words.is_empty() => None,
+            None if words.is_empty() => Some(Running::Ended(Screen::default(), self.status)),
             None => self.start_command(words, input, session, world),
         };
         let is_running = self
@@ -364,8 +386,16 @@ impl Script {
         world: &World,
     ) -> Option<Running> {
         if let Some(alias) = session.aliases.get(&words[0]) {
+            if alias.contains(['|', ';', '&', '<', '>', '$', '"', '\'', '`']) {
+                self.refuse(
+                    "An alias has only plain words here: no quotes, variables or operators.",
+                    session,
+                );
+                return None;
+            }
             words.splice(..1, alias.split_whitespace().map(str::to_owned));
         }
+        let is_sourced = words.first().is_some_and(|name| name == "source" || name == ".");
         let screen = Screen::default();
         let mut container = self.container.clone().or(session.container.clone());
         // `launch` removes one wrapper at a time. The loop breaks for a command that only prints a note.
@@ -378,6 +408,14 @@ impl Script {
                     container = Some(name);
                     words = inner;
                 }
+                Launch::Command(words) if words[0] == "exit" => {
+                    // In the shell of a container, it only leaves that.
+                    if self.depth > 0 || session.container.take().is_none() {
+                        session.ending = Some(Ending::Exit);
+                    }
+                    let status = words.get(1).and_then(|status| status.parse().ok());
+                    return Some(Running::Ended(screen, status.unwrap_or(self.previous_status)));
+                }
                 // The session itself runs built-in commands such as `cd`, and returns `false` for all others.
                 Launch::Command(words) if session.run(&words, input.as_deref().unwrap_or_default(), &screen) => {
                     return Some(Running::Ended(screen, 0));
@@ -387,13 +425,20 @@ impl Script {
                     return Some(Running::Process(Box::new(Process::new(words, input, location))));
                 }
                 Launch::Program(program, note) => {
+                    if let Some(error) = program.texts().find_map(|text| check(text, session).err()) {
+                        self.refuse(&error.reason(), session);
+                        return None;
+                    }
+                    if !is_sourced {
+                        self.enter_subshell(session);
+                    }
                     if let Some(line) = &note {
                         self.screen.line(Stream::Note, line);
                     }
                     // A program that was built from the input has used it up.
                     let input = if program.takes_input { None } else { input };
                     // Unlike a block, this is a new shell, in which no command has run yet. So `$?` is 0.
-                    let mut running = self.inner(program, input, 0, world).map(Running::Script);
+                    let mut running = self.inner(program, input, 0, session, world).map(Running::Script);
                     if let Some(Running::Script(inner)) = &mut running {
                         inner.container = container;
                     }
@@ -408,6 +453,10 @@ impl Script {
                     );
                 }
                 Launch::Note(line, status) => break (line, status),
+                Launch::Refusal(why) => {
+                    self.refuse(&why, session);
+                    return None;
+                }
             }
         };
         screen.line(Stream::Note, &note);
@@ -422,19 +471,20 @@ impl Script {
         for (stream, text) in output {
             let is_error = matches!(stream, Stream::Err | Stream::Usage);
             let redirection = if is_error {
-                self.stage.errors_to.as_deref()
+                &self.stage.errors_to
             } else {
-                None
+                &self.stage.to
             };
-            // `&1` is from `2>&1`, which sends errors wherever standard output goes.
-            match redirection {
-                Some(file) if file != "&1" => session.append(file, &text, &self.screen),
-                to_stdout if (stream == Stream::Out || to_stdout.is_some()) && is_piped => {
+            match redirection.as_ref().map(|(target, _)| target) {
+                Some(Target::File(name)) if is_error => session.append(name, &text, &self.screen),
+                Some(Target::OtherStream) if stream == Stream::Out => self.screen.write(Stream::Err, &text),
+                target if (stream == Stream::Out || is_error && target.is_some()) && is_piped => {
                     // A full pipe drops the rest.
                     if self.piped.len() <= MAX_BYTES {
                         self.piped.push_str(&text);
                     }
                 }
+                Some(Target::OtherStream) if stream == Stream::Err => self.screen.write(Stream::Out, &text),
                 _ => self.screen.write(stream, &text),
             }
         }
@@ -462,7 +512,7 @@ impl Script {
             "grep" | "jq" if is_last_and_on_screen && !next.words.contains(&"-c".to_owned()) => {
                 let input = Some(std::mem::take(&mut self.piped));
                 let mut filter = Process::new(next.words.clone(), input, session.location(None));
-                filter.poll(run, &session.files);
+                filter.poll(run, session);
                 for (stream, text) in filter.take_output() {
                     // A note is shown only once for each command.
                     if stream != Stream::Note || !std::mem::replace(&mut self.has_explained_pipe, true) {
@@ -482,7 +532,16 @@ impl Script {
     /// Delivers the output of the command that has ended with `status`, and starts the next one of the pipeline.
     fn end_stage(&mut self, status: i32, session: &mut Session, world: &World) {
         let mut piped = std::mem::take(&mut self.piped);
-        if let Some(Running::Substitution(_)) = self.running.take() {
+        if let Some(variables) = self.outer_variables.take() {
+            session.variables = variables;
+            session.ending.take_if(|ending| *ending == Ending::Exit);
+        }
+        let ended = self.running.take();
+        if session.ending == Some(Ending::Refusal) {
+            self.status = status;
+            return;
+        }
+        if let Some(Running::Substitution(_)) = ended {
             // `rest` has the pipeline that waits for this `$(…)`. If Ctrl-C has dropped it, this status is the last.
             if self.rest.is_none() {
                 self.status = status;
@@ -497,7 +556,7 @@ impl Script {
             let line = format!("These variables have no value: {}.", self.stage.unset.join(", "));
             self.screen.line(Stream::Note, &line);
         }
-        if let Some((file, appends)) = &self.stage.to {
+        if let Some((Target::File(file), appends)) = &self.stage.to {
             let text = std::mem::take(&mut piped);
             if *appends {
                 session.append(file, &text, &self.screen);

@@ -1,5 +1,6 @@
 //! Commands as tutorials have them, typed into a terminal on a cluster of three brokers.
 
+mod bash;
 mod perf_tests;
 mod users;
 

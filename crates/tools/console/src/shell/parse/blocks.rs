@@ -2,12 +2,21 @@
 //! time they run.
 
 use super::{Parser, ShellParseError};
-use crate::shell::arithmetic::expand_range;
-use crate::shell::{Branch, MAX_NUMBERS, Program};
+use crate::shell::program::Read;
+use crate::shell::{Branch, MAX_NUMBERS, Program, is_name, pattern};
+use regex_lite::Regex;
+use std::sync::LazyLock;
 
-const LOOPS: ShellParseError = ShellParseError::Invalid(
-    "This terminal has three loops: for NAME in WORDS, while COMMAND, and until COMMAND. Each has do … done after it.",
-);
+const LOOPS: &str =
+    "This terminal has three loops: for NAME in WORDS, while COMMAND, and until COMMAND. Each has do … done after it.";
+/// Commands of Bash that change the course of a script or its variables. It would go wrong if one of them only failed.
+const MISSING: &str = "break continue return local declare typeset readonly let eval trap shift read mapfile coproc";
+/// The words that belong to a block, and cannot begin one.
+const INNER_KEYWORDS: &str = "then elif else fi do done esac }";
+
+/// Matches the definition of a function, up to its body.
+static FUNCTION: LazyLock<Regex> =
+    LazyLock::new(|| pattern(r"^(function\s+[\w.:-]+(\s*\(\s*\))?|[\w.:-]+ *\( *\))\s*"));
 
 /// Returns the first byte index outside quotes at which `is_end(before, rest)` holds, or `Incomplete` if there is none.
 fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Result<usize, ShellParseError> {
@@ -45,7 +54,7 @@ fn is_keyword(mut before: &str, rest: &str, word: &str) -> bool {
     opener
         .unwrap_or(before)
         .trim_end_matches([' ', '\t'])
-        .ends_with([';', '\n', '&'])
+        .ends_with([';', '\n', '&', '|', '('])
 }
 
 /// Splits `text` before the first of these keywords that is not inside a nested `if`.
@@ -60,7 +69,7 @@ fn split_at_keyword<'t>(text: &'t str, words: &[&str]) -> Option<(&'t str, &'t s
 
 /// Parses an `if` statement, given the text between `if` and `fi`.
 fn if_program(text: &str) -> Result<Program, ShellParseError> {
-    let wrong = ShellParseError::Invalid("Write if COMMAND; then COMMANDS; else COMMANDS; fi.");
+    let wrong = ShellParseError::Invalid("Write if COMMAND; then COMMANDS; else COMMANDS; fi.".to_owned());
     let (condition, rest) = split_at_keyword(text, &["then"]).ok_or(wrong)?;
     // A keyword is recognised only after a separator, so add one in case a nested `if` follows `then`.
     let rest = format!(";{}", &rest["then".len()..]);
@@ -111,56 +120,99 @@ impl Parser<'_> {
         starts_with_word(&self.ahead().take(word.len() + 1).collect::<String>(), word) && self.take(word)
     }
 
-    /// Parses a loop, an `if` or commands in brackets, if one of them comes next.
+    /// Parses the commands in the brackets that come next.
+    pub(super) fn subshell(&mut self) -> Result<Program, ShellParseError> {
+        if self.is_next("((") {
+            self.refuse("((…)). Write i=$((i + 1)), or [ $i -lt 3 ]");
+        }
+        self.take("(");
+        let commands = self.until_bracket()?;
+        self.check_inner(&commands);
+        Ok(Program::once(&commands))
+    }
+
+    /// Parses a loop, an `if` or commands in braces, if one of them comes next. Refuses Bash's other compound commands.
     pub(super) fn block(&mut self) -> Result<Option<Program>, ShellParseError> {
-        if self.take("(") {
-            return Ok(Some(Program::once(&self.until_bracket()?)));
+        let start: String = self.ahead().take(100).collect();
+        if let Some(head) = FUNCTION.find(&start) {
+            // The body is parsed as the next command, so that all its lines are refused, too.
+            self.refuse("functions. An alias or a file can hold a command");
+            self.skip(head.as_str().chars().count());
+            return if self.rest.is_empty() {
+                Err(ShellParseError::Incomplete)
+            } else {
+                self.block()
+            };
         }
-        if self.take_keyword("{") {
-            return Ok(Some(Program::once(&self.until_keyword("{", "}")?)));
-        }
-        if self.take_keyword("if") {
-            return if_program(&self.until_keyword("if", "fi")?).map(Some);
+        if let Some(name) = MISSING.split(' ').find(|name| starts_with_word(&start, name)) {
+            self.refuse(&format!("command {name}"));
+        } else if let Some(word) = INNER_KEYWORDS.split(' ').find(|word| starts_with_word(&start, word)) {
+            self.refusal
+                .get_or_insert(format!("No block is open here that {word} could belong to."));
         }
 
-        let Some(kind) = ["for", "while", "until"]
+        let program = if self.take_keyword("case") {
+            self.refuse("case. Write if … elif … fi");
+            Program::once(&self.until_keyword("case", "esac")?)
+        } else if self.take_keyword("{") {
+            Program::once(&self.until_keyword("{", "}")?)
+        } else if self.take_keyword("if") {
+            if_program(&self.until_keyword("if", "fi")?)?
+        } else if let Some(kind) = ["for", "while", "until", "select"]
             .into_iter()
             .find(|word| self.take_keyword(word))
-        else {
+        {
+            self.loop_of(kind)?
+        } else {
             return Ok(None);
         };
+        program.texts().for_each(|text| self.check_inner(text));
+        Ok(Some(program))
+    }
+
+    /// Parses the rest of a loop that begins with the keyword `kind`.
+    fn loop_of(&mut self, kind: &str) -> Result<Program, ShellParseError> {
         // A `while` or `until` loop usually has a command as its condition. `while true`, `while read` and `for` are
         // handled below.
-        if kind != "for"
+        if matches!(kind, "while" | "until")
             && let Some(program) = self.loop_with_condition(kind == "while")?
         {
-            return Ok(Some(program));
+            return Ok(program);
         }
         let head = self.loop_head()?;
         let body = self.until_keyword("do", "done")?;
-        // The usual `IFS=` before `read` is ignored.
-        let words: Vec<&str> = head
-            .iter()
-            .map(String::as_str)
-            .filter(|word| !word.starts_with("IFS="))
-            .collect();
-        Ok(Some(match (kind, &words[..]) {
+        let words = Vec::from_iter(head.iter().map(String::as_str));
+        let (keeps_spaces, words) = match &words[..] {
+            ["IFS=", rest @ ..] => (true, rest),
+            all => (false, all),
+        };
+        match (kind, words) {
             ("for", [_, "in", values @ ..]) if values.len() > MAX_NUMBERS => {
-                return Err(ShellParseError::Invalid(
-                    "A loop can have 10,000 rounds. kafka-producer-perf-test sends more.",
-                ));
+                self.refuse("loop of more than 10,000 rounds. kafka-producer-perf-test sends more records");
             }
-            ("for", [_, "in", values @ ..]) => {
-                let variable = &head[..1];
-                Program::for_each(variable, values.iter().copied(), &body)
+            // The words may come from a `$(…)` that has not run yet.
+            ("for", [_, "in"]) => self.check_inner(&body),
+            ("for", [name, "in", values @ ..]) => {
+                let rounds = values
+                    .iter()
+                    .map(|value| vec![((*name).to_owned(), (*value).to_owned())]);
+                return Ok(Program::for_each(rounds, &body));
             }
-            ("while", ["true" | ":"]) => Program::forever(&body),
-            ("while", ["read", "-r", names @ ..] | ["read", names @ ..]) if !names.is_empty() => Program {
-                reads: names.iter().map(|name| (*name).to_owned()).collect(),
-                ..Program::once(&body)
-            },
-            _ => return Err(LOOPS),
-        }))
+            ("while", ["true" | ":"]) => return Ok(Program::forever(&body)),
+            ("while", ["read", "-r", names @ ..] | ["read", names @ ..])
+                if names.first().is_some_and(|name| is_name(name)) =>
+            {
+                let names = names.iter().map(|name| (*name).to_owned()).collect();
+                return Ok(Program {
+                    reads: Some(Read { names, keeps_spaces }),
+                    ..Program::once(&body)
+                });
+            }
+            ("while", [first, ..]) if first.starts_with("IFS=") => self.refuse("IFS. cut -d splits a line"),
+            // This says more than a refusal of the brackets in `for ((…))`.
+            _ => self.refusal = Some(LOOPS.to_owned()),
+        }
+        Ok(Program::default())
     }
 
     /// Parses the rest of a `while COMMAND` or `until COMMAND` loop. Returns `None` for `while read` and `while true`,
@@ -185,7 +237,7 @@ impl Parser<'_> {
     }
 
     /// Parses the words of a loop header, up to a `do` that follows a `;` or a line break. Splits unquoted variables
-    /// into words, and expands ranges. Returns an empty list if the header contains an operator.
+    /// into words. Returns an empty list if the header contains an operator.
     fn loop_head(&mut self) -> Result<Vec<String>, ShellParseError> {
         let mut words = Vec::new();
         let splits_variables = true;
@@ -209,7 +261,7 @@ impl Parser<'_> {
                 }
                 // The caller rejects more than `MAX_NUMBERS` values after `NAME in`, so further words need not be kept.
                 _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(splits_variables)?,
-                _ => words.extend(self.read_words(splits_variables)?.into_iter().flat_map(expand_range)),
+                _ => words.extend(self.read_words(splits_variables)?),
             }
         }
     }

@@ -1,10 +1,13 @@
 //! Parses a command line: quotes, variables, pipes, redirections, here-documents and loops. Existing libraries either
 //! only split words or are whole shells.
+//!
+//! **Invariant:** syntax means what it means in Bash, or is refused by name.
 
 mod blocks;
 mod words;
 
-use super::{Program, StringMap};
+use super::printing::formatted;
+use super::{MAX_DEPTH, Program, Session};
 
 /// One command of a pipeline.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -16,16 +19,26 @@ pub(crate) struct Stage {
     pub(crate) from: Option<String>,
     /// The text of a here-document (`<<END`) or a here-string (`<<<`).
     pub(crate) here: Option<String>,
-    /// The file that standard output is redirected to (`> FILE`), and whether to append (`>>`).
-    pub(crate) to: Option<(String, bool)>,
-    /// The file that standard error is redirected to (`2> FILE`), or `&1` for standard output.
-    pub(crate) errors_to: Option<String>,
+    /// Where standard output is redirected to, and whether to append (`>>`).
+    pub(crate) to: Option<(Target, bool)>,
+    /// Where standard error is redirected to, and whether to append (`2>>`).
+    pub(crate) errors_to: Option<(Target, bool)>,
+    /// Whether the command runs in a subshell, as in a pipeline or in brackets.
+    pub(crate) is_subshell: bool,
     /// Whether the command is followed by `&`.
     pub(crate) is_background: bool,
     /// Whether the pipeline that starts with this command is negated with `!`.
     pub(crate) is_negated: bool,
     /// The unset variables that the command refers to.
     pub(crate) unset: Vec<String>,
+}
+
+/// The target of a redirection.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Target {
+    File(String),
+    /// Standard output for `2>&1`, and standard error for `>&2`.
+    OtherStream,
 }
 
 impl Stage {
@@ -48,107 +61,188 @@ pub(crate) enum ShellParseError {
     Incomplete,
     /// The commands in a `$(…)` must run first, because parsing needs their output.
     NeedsSubstitution(String),
-    Invalid(&'static str),
+    Invalid(String),
+}
+
+impl ShellParseError {
+    /// Returns why a text that has no further lines cannot run.
+    pub(crate) fn reason(self) -> String {
+        match self {
+            Self::Invalid(why) => why,
+            Self::Incomplete | Self::NeedsSubstitution(_) => "The command is not complete.".to_owned(),
+        }
+    }
 }
 
 struct Parser<'v> {
     /// The unparsed text in reverse order, so that `pop` gives the next character.
     rest: Vec<char>,
-    variables: &'v StringMap,
+    session: &'v Session,
     /// The outputs for the remaining `$(…)` substitutions. With `None`, each one expands to nothing.
     outputs: Option<&'v [String]>,
     /// The completed words. The word being read is in `word`.
     words: Vec<String>,
     word: Option<String>,
     unset: Vec<String>,
+    /// The first reason to refuse the text. Parsing continues, because the command may have more lines that must not run.
+    refusal: Option<String>,
+    /// The number of blocks and substitutions around the text.
+    depth: usize,
 }
 
-const OPERATORS: [&str; 18] = [
-    "&&", "||", "|", ";", "\n", "<<<", "<<", "<", "2>>", "2>", "&>", ">&2", "1>&2", "1>", ">>", ">", "#", "&",
+const OPERATORS: [&str; 20] = [
+    "&&", "||", "|&", "|", ";", "\n", "<<<", "<<", "<", "2>>", "2>", "&>", ">&2", "1>&2", "1>>", "1>", ">>", ">", "#",
+    "&",
 ];
+
+/// Checks the syntax of all commands in `text`, also inside blocks and substitutions.
+pub(crate) fn check(text: &str, session: &Session) -> Result<(), ShellParseError> {
+    Parser::new(text, session, None).check()
+}
 
 /// Parses the first pipeline of `text`. Returns its commands, the condition for running the next pipeline, and the
 /// remaining text. `outputs` holds the known outputs of its `$(…)` substitutions, in order. With `None`, only the
 /// syntax is checked.
 pub(crate) fn first_pipeline(
     text: &str,
-    variables: &StringMap,
+    session: &Session,
     outputs: Option<&[String]>,
 ) -> Result<(Vec<Stage>, ListOperator, String), ShellParseError> {
-    // The parser keeps the text in reverse, so that `pop` gives the next character.
-    let mut parser = Parser {
-        rest: text.chars().rev().collect(),
-        variables,
-        outputs,
-        words: Vec::new(),
-        word: None,
-        unset: Vec::new(),
-    };
-    // A stage is one command of the pipeline, with its redirections.
-    let mut stages = Vec::new();
-    let mut stage = Stage::default();
-    let list_operator = loop {
-        parser.skip_spaces()?;
-        parser.refuse_process_substitution()?;
-        // The `<` of a placeholder such as `<broker-host>` is not a redirection.
-        let is_placeholder = parser.placeholder_length().is_some();
-        match OPERATORS
-            .into_iter()
-            .find(|operator| !is_placeholder && parser.take(operator))
-        {
-            Some("&&") => break ListOperator::IfSuccess,
-            Some("||") => break ListOperator::IfFailure,
-            // A line break after `|` continues the pipeline.
-            Some("\n") if stage.is_empty() && !stages.is_empty() => {}
-            Some(";" | "\n") => break ListOperator::Always,
-            // Skip a comment up to the end of its line.
-            Some("#") => while parser.rest.pop_if(|next| *next != '\n').is_some() {},
-            // PowerShell has an `&` before a path in quotes.
-            Some("&") if stage.is_empty() => {}
-            Some("&") => {
-                stage.is_background = true;
-                break ListOperator::Always;
-            }
-            Some("|") => stages.push(std::mem::take(&mut stage)),
-            Some("<<<") => stage.here = Some(parser.one_word()? + "\n"),
-            Some("<<") => stage.here = Some(parser.here_document()?),
-            Some("<") => stage.from = Some(parser.one_word()?),
-            Some("2>") if parser.take("&1") => stage.errors_to = Some("&1".to_owned()),
-            Some("2>" | "2>>") => stage.errors_to = Some(parser.one_word()?),
-            // A redirection to standard error is accepted, but ignored.
-            Some(">&2" | "1>&2") => {}
-            // `stage.to` is the output file, and whether to append to it. `&>` also sends the errors there.
-            Some("&>") => {
-                stage.to = Some((parser.one_word()?, false));
-                stage.errors_to = Some("&1".to_owned());
-            }
-            Some(arrow) => stage.to = Some((parser.one_word()?, arrow == ">>")),
-            // The text ends after a `|`.
-            None if parser.rest.is_empty() && stage.is_empty() && !stages.is_empty() => {
-                return Err(ShellParseError::Incomplete);
-            }
-            None if parser.rest.is_empty() => break ListOperator::Always,
-            None if stage.is_empty() && stages.is_empty() && parser.take_keyword("!") => stage.is_negated ^= true,
-            None if stage.is_empty()
-                && let Some(block) = parser.block()? =>
-            {
-                stage.block = Some(block);
-            }
-            None => parser.add_words_to(&mut stage)?,
-        }
-    };
-
-    let rest: String = parser.rest.into_iter().rev().collect();
-    // `&&` and `||` need a command after them.
-    if list_operator != ListOperator::Always && rest.trim().is_empty() {
-        return Err(ShellParseError::Incomplete);
-    }
-    stages.push(stage);
+    let mut parser = Parser::new(text, session, outputs);
+    let (stages, list_operator) = parser.pipeline()?;
     // The line break after `&&` ends no command.
-    Ok((stages, list_operator, rest.trim_start_matches([' ', '\n']).to_owned()))
+    let rest = parser.ahead().skip_while(|next| " \n".contains(*next)).collect();
+    parser.finish()?;
+    Ok((stages, list_operator, rest))
 }
 
-impl Parser<'_> {
+impl<'v> Parser<'v> {
+    fn new(text: &str, session: &'v Session, outputs: Option<&'v [String]>) -> Self {
+        Self {
+            rest: text.chars().rev().collect(),
+            session,
+            outputs,
+            words: Vec::new(),
+            word: None,
+            unset: Vec::new(),
+            refusal: None,
+            depth: 0,
+        }
+    }
+
+    /// Refuses the text because it has `what`.
+    fn refuse(&mut self, what: &str) {
+        self.refusal
+            .get_or_insert_with(|| format!("This terminal has no {what}."));
+    }
+
+    fn finish(self) -> Result<(), ShellParseError> {
+        self.refusal.map_or(Ok(()), |why| Err(ShellParseError::Invalid(why)))
+    }
+
+    fn check(mut self) -> Result<(), ShellParseError> {
+        while !self.rest.is_empty() {
+            for stage in self.pipeline()?.0 {
+                match &stage.words[..] {
+                    [name, format, ..] if name == "printf" => {
+                        self.refusal = self.refusal.or(formatted(format, &[]).err());
+                    }
+                    [name, .., last] if name == "[[" && last != "]]" => self.refuse("&& or || inside [[ … ]]"),
+                    _ => {}
+                }
+            }
+        }
+        self.finish()
+    }
+
+    /// Checks the commands of a block or a substitution, unless the text is being parsed to run it.
+    fn check_inner(&mut self, text: &str) {
+        if self.outputs.is_some() {
+            return;
+        }
+        if self.depth == MAX_DEPTH {
+            return self.refuse("room for so many commands inside each other");
+        }
+        let mut inner = Parser::new(text, self.session, None);
+        inner.depth = self.depth + 1;
+        if let Err(error) = inner.check() {
+            self.refusal.get_or_insert(error.reason());
+        }
+    }
+
+    /// Parses the next pipeline. Also returns the condition for running the one after it.
+    fn pipeline(&mut self) -> Result<(Vec<Stage>, ListOperator), ShellParseError> {
+        // A stage is one command of the pipeline, with its redirections.
+        let mut stages = Vec::new();
+        let mut stage = Stage::default();
+        let list_operator = loop {
+            self.skip_spaces()?;
+            self.refuse_process_substitution()?;
+            // The `<` of a placeholder such as `<broker-host>` is not a redirection.
+            let is_placeholder = self.placeholder_length().is_some();
+            match OPERATORS
+                .into_iter()
+                .find(|operator| !is_placeholder && self.take(operator))
+            {
+                Some("&&") => break ListOperator::IfSuccess,
+                Some("||") => break ListOperator::IfFailure,
+                // A line break after `|` continues the pipeline.
+                Some("\n") if stage.is_empty() && !stages.is_empty() => {}
+                Some(";" | "\n") => break ListOperator::Always,
+                // Skip a comment up to the end of its line.
+                Some("#") => while self.rest.pop_if(|next| *next != '\n').is_some() {},
+                // PowerShell has an `&` before a path in quotes.
+                Some("&") if stage.is_empty() => {}
+                Some("&") => {
+                    stage.is_background = true;
+                    break ListOperator::Always;
+                }
+                Some("|&") => self.refuse("|&, but 2>&1 | does the same"),
+                Some("|") => {
+                    stage.is_subshell = true;
+                    stages.push(std::mem::take(&mut stage));
+                }
+                Some("<<<") => stage.here = Some(self.one_word()? + "\n"),
+                Some("<<") => stage.here = Some(self.here_document()?),
+                Some("<") => stage.from = Some(self.one_word()?),
+                Some("2>") if self.take("&1") => stage.errors_to = Some((Target::OtherStream, false)),
+                Some(arrow @ ("2>" | "2>>")) => {
+                    stage.errors_to = Some((Target::File(self.one_word()?), arrow == "2>>"));
+                }
+                Some(">&2" | "1>&2") => stage.to = Some((Target::OtherStream, false)),
+                Some("&>") => {
+                    stage.to = Some((Target::File(self.one_word()?), false));
+                    stage.errors_to = Some((Target::OtherStream, false));
+                }
+                Some(arrow) => stage.to = Some((Target::File(self.one_word()?), arrow.ends_with(">>"))),
+                // The text ends after a `|`.
+                None if self.rest.is_empty() && stage.is_empty() && !stages.is_empty() => {
+                    return Err(ShellParseError::Incomplete);
+                }
+                None if self.rest.is_empty() => break ListOperator::Always,
+                None if stage.is_empty() && stages.is_empty() && self.take_keyword("!") => stage.is_negated ^= true,
+                None if stage.is_empty() && self.is_next("(") => {
+                    stage.block = Some(self.subshell()?);
+                    stage.is_subshell = true;
+                }
+                None if stage.is_empty()
+                    && let Some(block) = self.block()? =>
+                {
+                    stage.block = Some(block);
+                }
+                None => self.add_words_to(&mut stage)?,
+            }
+        };
+
+        // `&&` and `||` need a command after them.
+        if list_operator != ListOperator::Always && self.ahead().all(char::is_whitespace) {
+            return Err(ShellParseError::Incomplete);
+        }
+        stage.is_subshell |= stage.is_background || !stages.is_empty();
+        stages.push(stage);
+        Ok((stages, list_operator))
+    }
+
     fn ahead(&self) -> impl Iterator<Item = char> {
         self.rest.iter().rev().copied()
     }
@@ -195,9 +289,7 @@ impl Parser<'_> {
     fn refuse_process_substitution(&mut self) -> Result<(), ShellParseError> {
         if self.take("<(") || self.take(">(") {
             self.until_bracket()?;
-            return Err(ShellParseError::Invalid(
-                "This terminal has no <(…) or >(…). Write the output to a file with COMMAND > FILE, and name that file.",
-            ));
+            self.refuse("<(…) or >(…). Write the output to a file with COMMAND > FILE, and name that file");
         }
         Ok(())
     }
@@ -206,7 +298,10 @@ impl Parser<'_> {
         self.skip_spaces()?;
         self.refuse_process_substitution()?;
         let word = self.read_words(false)?.pop();
-        word.ok_or(ShellParseError::Invalid("A name is missing after < or >."))
+        if word.is_none() {
+            self.refusal.get_or_insert("A name is missing after < or >.".to_owned());
+        }
+        Ok(word.unwrap_or_default())
     }
 
     /// Reads the next word, expands it, and adds the resulting words to `stage`.
@@ -219,6 +314,11 @@ impl Parser<'_> {
             .collect();
         // `NAME=VALUE` is an assignment only if nothing but `export` and other assignments come before it.
         let is_assignment = raw.contains('=') && stage.words.iter().all(|word| word.contains('=') || word == "export");
+        match raw.split_once('=') {
+            Some(("IFS", _)) if is_assignment => self.refuse("IFS. cut -d splits a line"),
+            Some((name, _)) if is_assignment && name.ends_with('+') => self.refuse("+=. Write NAME=\"${NAME}TEXT\""),
+            _ => {}
+        }
         // The value of an assignment is not split at spaces.
         let mut words = self.read_words(!is_assignment)?;
 
@@ -245,8 +345,7 @@ impl Parser<'_> {
 
     /// Takes the lines of a here-document out of the text. They begin after the line of the command.
     fn here_document(&mut self) -> Result<String, ShellParseError> {
-        // `<<-` is treated like `<<`.
-        self.take("-");
+        let indent: &[char] = if self.take("-") { &['\t'] } else { &[] };
         self.skip_spaces()?;
         // A quoted delimiter turns off the expansion of variables.
         let is_literal = matches!(self.rest.last(), Some('\'' | '"' | '\\'));
@@ -263,7 +362,7 @@ impl Parser<'_> {
         loop {
             match lines.next().ok_or(ShellParseError::Incomplete)? {
                 last if last.trim() == delimiter => break,
-                next => text.push_str(next),
+                next => text.push_str(next.trim_start_matches(indent)),
             }
         }
         let text = if is_literal { text } else { self.expand(&text)? };
@@ -282,9 +381,9 @@ mod tests {
     use super::*;
 
     fn parsed(text: &str) -> Result<(Vec<Stage>, ListOperator, String), ShellParseError> {
-        let mut variables = StringMap::new();
-        variables.insert("K".to_owned(), "--server b:1".to_owned());
-        first_pipeline(text, &variables, Some(&[]))
+        let mut session = Session::default();
+        session.set_variable("K", "--server b:1");
+        first_pipeline(text, &session, Some(&[]))
     }
 
     #[test]
@@ -310,12 +409,16 @@ mod tests {
     fn a_pipeline_ends_at_its_operator() {
         let (stages, then, rest) = parsed("a <in 2>&1|b >>out&& c").unwrap();
         assert_eq!(
-            (stages[0].from.as_deref(), stages[0].errors_to.as_deref()),
-            (Some("in"), Some("&1"))
+            (stages[0].from.as_deref(), &stages[0].errors_to),
+            (Some("in"), &Some((Target::OtherStream, false)))
         );
         assert_eq!(
             (&stages[1].to, then, &*rest),
-            (&Some(("out".to_owned(), true)), ListOperator::IfSuccess, "c")
+            (
+                &Some((Target::File("out".to_owned()), true)),
+                ListOperator::IfSuccess,
+                "c"
+            )
         );
     }
 
@@ -323,7 +426,7 @@ mod tests {
     fn a_here_document_follows_its_line() {
         let (stages, _, rest) = parsed("cat <<'EOF' > m.json\n{ \"a\": 1 }\nEOF\nls").unwrap();
         assert_eq!((stages[0].here.as_deref(), &*rest), (Some("{ \"a\": 1 }\n"), "ls"));
-        assert_eq!(stages[0].to, Some(("m.json".to_owned(), false)));
+        assert_eq!(stages[0].to, Some((Target::File("m.json".to_owned()), false)));
     }
 
     #[test]

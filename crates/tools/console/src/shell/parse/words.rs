@@ -1,9 +1,14 @@
 //! Reads one word: its quotes, its variables and its `$(…)`.
 
 use super::{Parser, ShellParseError};
-use crate::shell::MAX_BYTES;
-use crate::shell::arithmetic::evaluate;
+use crate::shell::arithmetic::{evaluate, is_expression, range};
 use crate::shell::pasted::is_windows_path;
+use crate::shell::printing::unescaped;
+use crate::shell::{MAX_BYTES, pattern};
+use regex_lite::Regex;
+use std::sync::LazyLock;
+
+static BRACES: LazyLock<Regex> = LazyLock::new(|| pattern(r"\{.*(,|\.\.).*\}"));
 
 fn is_in_name(next: char) -> bool {
     next.is_ascii_alphanumeric() || next == '_'
@@ -14,7 +19,7 @@ impl Parser<'_> {
         let word = self.word.get_or_insert_default();
         word.push_str(text);
         if word.len() > MAX_BYTES {
-            return Err(ShellParseError::Invalid("A word can have 2 MB."));
+            return Err(ShellParseError::Invalid("A word can have 2 MB.".to_owned()));
         }
         Ok(())
     }
@@ -45,6 +50,8 @@ impl Parser<'_> {
         let has_escapes = !is_windows_path(&word_start);
         // The kind of the open quote, and the characters that close it. Blogs use typographic quotes.
         let mut quote: Option<(char, &str)> = None;
+        // The characters that can be syntax, with `"` in place of each quoted one.
+        let mut bare = String::new();
         loop {
             // A placeholder such as `<broker-host>` is part of the word, and not a redirection.
             if quote.is_none()
@@ -58,6 +65,7 @@ impl Parser<'_> {
             let Some(next) = self.rest.pop_if(is_in_word) else {
                 break;
             };
+            bare.push(if quote.is_none() { next } else { '"' });
             match (quote.map(|(kind, _)| kind), next) {
                 (None, '\'' | '"' | '‘' | '“' | '”') => {
                     quote = Some(match next {
@@ -80,7 +88,13 @@ impl Parser<'_> {
                 // Bash's `$'…'` is a quote with escapes.
                 (None, '$') if self.take("'") => {
                     let text = self.take_until('\'')?;
-                    self.add(&text.replace("\\n", "\n").replace("\\t", "\t"))?;
+                    match unescaped(&text) {
+                        Ok(text) => self.add(&text)?,
+                        Err(why) => _ = self.refusal.get_or_insert(why),
+                    }
+                }
+                (None, '~') if bare == "~" && self.ahead().next().is_none_or(|next| "/ \n;".contains(next)) => {
+                    self.add(self.session.variables.get("HOME").map_or("~", String::as_str))?;
                 }
                 // A variable or a command substitution. cmd.exe writes a variable as `%NAME%`.
                 (None | Some('"'), '$' | '`' | '%') => {
@@ -104,11 +118,40 @@ impl Parser<'_> {
             }
         }
         self.words.extend(self.word.take());
-        let words = std::mem::take(&mut self.words);
         if quote.is_some() {
             return Err(ShellParseError::Incomplete);
         }
-        Ok(words)
+        self.read_syntax(&bare, splits);
+        Ok(std::mem::take(&mut self.words))
+    }
+
+    /// Expands or refuses the syntax in the word that was just read. `bare` has its unquoted characters.
+    fn read_syntax(&mut self, bare: &str, splits: bool) {
+        let is_descriptor = bare.parse::<u8>().is_ok() && (self.is_next(">") || self.is_next("<"));
+        if bare.contains(['(', ')']) {
+            self.refuse("arrays, and no brackets among the words of a command");
+        } else if is_descriptor {
+            self.refuse(&format!("redirection of the file descriptor {bare}"));
+        } else if BRACES.is_match(bare) {
+            match range(bare) {
+                Some(numbers) if splits => self.words = numbers,
+                _ => self.refuse("brace expansion but a range such as {1..10}, of up to 10,000 numbers"),
+            }
+        } else if splits && bare.contains(['*', '?', '[']) && self.words.iter().any(|word| self.may_match_file(word)) {
+            self.refuse("filename expansion with *, ? or […]. Name each file, or put the word in quotes");
+        }
+    }
+
+    /// Whether the text before and behind the wildcards of a word fits a file. Bash leaves any other word as it is.
+    fn may_match_file(&self, word: &str) -> bool {
+        let (Some((start, _)), Some((_, end))) = (word.split_once(['*', '?', '[']), word.rsplit_once(['*', '?', ']']))
+        else {
+            return false;
+        };
+        self.session
+            .files
+            .keys()
+            .any(|name| name.starts_with(start) && name.ends_with(end))
     }
 
     /// Expands the variables in a here-document. Discards the parser's remaining input.
@@ -118,11 +161,12 @@ impl Parser<'_> {
         self.word = Some(String::new());
         while let Some(next) = self.rest.pop() {
             let part = match next {
-                '\\' if self.take("$") => "$".to_owned(),
-                '$' => self.value_after(next).map_err(|why| match why {
-                    ShellParseError::Incomplete => {
-                        ShellParseError::Invalid("A bracket is not closed in the here-document.")
-                    }
+                '\\' if self.take("\n") => String::new(),
+                '\\' if let Some(escaped) = self.rest.pop_if(|next| "$`\\".contains(*next)) => escaped.to_string(),
+                '$' | '`' => self.value_after(next).map_err(|why| match why {
+                    ShellParseError::Incomplete => ShellParseError::Invalid(
+                        "A bracket or a backtick is not closed in the here-document.".to_owned(),
+                    ),
                     other => other,
                 })?,
                 _ => next.to_string(),
@@ -149,9 +193,10 @@ impl Parser<'_> {
             return self.output_of(commands);
         }
         if mark == '%' {
-            // `%NAME%` is expanded only if the variable is set. Any other `%` is literal.
+            // `%NAME%` is expanded only if the variable is set. Any other `%` is literal, as in `%s%d`.
             let name: String = self.ahead().take_while(|next| is_in_name(*next)).collect();
-            if let Some(value) = self.variables.get(&name)
+            if name.len() > 1
+                && let Some(value) = self.session.variables.get(&name)
                 && self.take(&format!("{name}%"))
             {
                 return Ok(value.clone());
@@ -161,14 +206,17 @@ impl Parser<'_> {
         // The mark is `$`. It starts arithmetic, a command substitution or a variable.
         if self.take("((") {
             let expression = self.until_bracket()?;
-            if let Some(value) = evaluate(&expression, self.variables)
-                && self.take(")")
-            {
-                return Ok(value.to_string());
+            // A check of the syntax does not know yet which values the variables will have.
+            let value = match self.outputs {
+                Some(_) => evaluate(&expression, &self.session.variables),
+                None => is_expression(&expression).then_some(0),
+            };
+            if !self.take(")") || value.is_none() {
+                self.refuse(&format!(
+                    "$(({expression})). It takes decimal whole numbers and variables, with + - * / % between them"
+                ));
             }
-            return Err(ShellParseError::Invalid(
-                "$((…)) takes whole numbers and variables, with + - * / % between them.",
-            ));
+            return Ok(value.unwrap_or_default().to_string());
         }
         if self.take("(") {
             let commands = self.until_bracket()?;
@@ -178,6 +226,7 @@ impl Parser<'_> {
     }
 
     fn output_of(&mut self, commands: String) -> Result<String, ShellParseError> {
+        self.check_inner(&commands);
         match &mut self.outputs {
             None => Ok(String::new()),
             Some(outputs) => outputs
@@ -189,6 +238,11 @@ impl Parser<'_> {
 
     /// Parses the variable after a `$`, and returns its value. An unset one is empty, and is added to `unset`.
     fn variable(&mut self) -> Result<String, ShellParseError> {
+        if let Some(&special) = self.rest.last()
+            && (special.is_ascii_digit() || "@*#$!-[".contains(special))
+        {
+            self.refuse(&format!("${special}"));
+        }
         let has_braces = self.take("{");
         // PowerShell writes `$env:NAME`.
         self.take("env:");
@@ -197,13 +251,16 @@ impl Parser<'_> {
         while let Some(next) = self.rest.pop_if(|next| name != "?" && is_in_name(*next)) {
             name.push(next);
         }
-        let mut value = self.variables.get(&name).cloned();
-        // `${NAME:-default}` and `${NAME:=default}` give the default if the variable is unset or empty.
-        if has_braces && (self.take(":-") || self.take(":=")) {
-            let default = self.take_until('}')?;
-            value = value.filter(|value| !value.is_empty()).or(Some(default));
-        } else if has_braces && !self.take("}") {
-            return Err(ShellParseError::Invalid("A } is missing after the name of a variable."));
+        let mut value = self.session.variables.get(&name).cloned();
+        if has_braces {
+            let operation = self.take_until('}')?;
+            match operation.strip_prefix(":-") {
+                Some(default) if !default.contains(['$', '`', '"', '\'', '\\', '~']) => {
+                    value = value.filter(|value| !value.is_empty()).or(Some(default.to_owned()));
+                }
+                None if operation.is_empty() && name.starts_with(|first: char| !first.is_ascii_digit()) => {}
+                _ => self.refuse(&format!("${{{name}{operation}}}, only ${{NAME}} and ${{NAME:-TEXT}}")),
+            }
         }
         // A `$` without a name is literal.
         if name.is_empty() {

@@ -82,7 +82,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
             "groups" => check_group_config(config, text).map_err(refused)?,
             "brokers" => listeners::value_to_store(config, text)
                 .map_err(|thrown| JavaException::api("InvalidRequest", &thrown.message).in_future())?,
-            _ if has_password => quotas::credential_to_store(config, text)?,
+            _ if has_password => quotas::credential_to_store(call, config, text)?,
             _ => quotas::quota_to_store(config, text)?,
         };
     }

@@ -1,7 +1,6 @@
 //! `kafka-configs` for users, clients and IP addresses: quotas and SCRAM credentials.
 
 use super::{Entity, illegal};
-use crate::access::password_hash;
 use crate::call::Call;
 use crate::hash_order::{bucket, sorted};
 use crate::thrown::{JavaException, Outcome};
@@ -83,9 +82,9 @@ pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Ou
     }
 }
 
-/// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a hashed
+/// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, without the
 /// password.
-pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<String> {
+pub(super) fn credential_to_store(call: &Call, mechanism: &str, value: &str) -> Outcome<String> {
     // The iterations and the password. 4096 iterations are both the default and the minimum, and are not stored.
     let parts = value
         .split_once("password=")
@@ -100,6 +99,7 @@ pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<Strin
                 password,
             )),
         });
+    let stand_in = |password| call.passwords.stand_in(password, call.world().now());
     match parts {
         None => illegal(&format!(
             "Invalid credential property {}={value}",
@@ -110,8 +110,8 @@ pub(super) fn credential_to_store(mechanism: &str, value: &str) -> Outcome<Strin
         )),
         // The controller allows at most 16,384 (`ScramControlManager`).
         Some((16_385.., _)) => refused("UnacceptableCredential", "Too many iterations"),
-        Some((4_096, password)) => Ok(password_hash(password)),
-        Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", password_hash(password))),
+        Some((4_096, password)) => Ok(stand_in(password)),
+        Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", stand_in(password))),
     }
 }
 
@@ -172,7 +172,7 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
         .configs
         .of(resource)
         .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
-    // A credential is stored as `iterations=N,password=HASH`, or as only the hash with the default of 4096 iterations.
+    // A credential is stored as `iterations=N,password=STAND_IN`, or as only the stand-in with the default of 4096 iterations.
     // The hash is never printed.
     let format_entry = |(name, value): (&str, &str)| match value.split(',').next() {
         _ if !is_scram => format!("{name}={}", as_double(value)),
