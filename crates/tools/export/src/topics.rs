@@ -80,6 +80,15 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         };
         lines.line("");
         create(&mut lines, &topic.name, &size, &configs);
+        if !topic
+            .assignment
+            .0
+            .iter()
+            .map(Vec::len)
+            .is_sorted_by(|one, next| one == next)
+        {
+            reassign(&mut lines, &topic.name, &topic.assignment.0);
+        }
     }
     setup
         .group_indexes()
@@ -212,6 +221,21 @@ fn create(lines: &mut CommentedFile, name: &str, size: &str, configs: &[(&str, S
             &[(config, "[]".to_owned())],
         );
     }
+}
+
+/// Writes the commands that give each partition of a topic its `replicas`.
+fn reassign(lines: &mut CommentedFile, topic: &str, replicas: &[Vec<u32>]) {
+    // The name of a topic that exists needs no escapes in JSON.
+    let entry = |(partition, ids)| format!(r#"{{"topic":"{topic}","partition":{partition},"replicas":{ids:?}}}"#);
+    let plan = format!(
+        r#"{{"version":1,"partitions":[{}]}}"#,
+        joined(replicas.iter().enumerate().map(entry), ",")
+    );
+    lines.comment("Its partitions have different numbers of replicas, which only a reassignment can give them.");
+    lines.line(format_args!(
+        "echo {} | kafka-reassign-partitions.sh {SERVER} --execute \\\n  --reassignment-json-file /dev/stdin",
+        quote(&plan)
+    ));
 }
 
 fn alter(lines: &mut CommentedFile, entity: &str, configs: &[(&str, String)]) {

@@ -9,7 +9,11 @@ use std::collections::BTreeMap;
 
 /// The files of the free mode with these parts of a link, after five seconds.
 fn files(parts: &str) -> Vec<DesignFile> {
-    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
+    files_of(&format!("scenario=empty-cluster;{parts}"))
+}
+
+fn files_of(parts: &str) -> Vec<DesignFile> {
+    let (link, problems) = Link::parse(&format!("v1;{parts}"));
     assert_eq!(problems, []);
     let mut run = Run::open(link.plan(link.lesson())).unwrap();
     assert!(run.advance_to(5_000_000, || true));
@@ -190,6 +194,56 @@ fn changes_during_the_run_are_part_of_the_design() {
     );
     assert!(text(&files, "consumer-app.properties").contains("5 instances"));
     assert!(text(&files, "compose.yaml").contains("  broker-4:\n"));
+}
+
+#[test]
+fn a_topic_has_the_replicas_that_a_reassignment_has_given_it() {
+    let script = |actions: &str| text(&files_of(&format!("scenario=stage;{actions}")), "create-topics.sh").to_owned();
+    let fewer = script("@3=reassign:2:2,3;@3=reassign:1:1,2;@3=reassign:0:3,1");
+    assert!(
+        fewer.contains("--replication-factor 2") && !fewer.contains("reassign"),
+        "{fewer}"
+    );
+    let uneven = script("@3=reassign:1:1,2");
+    assert!(uneven.contains("--replication-factor 2"), "{uneven}");
+    assert!(
+        uneven.contains(r#"{"topic":"orders","partition":1,"replicas":[1, 2]}"#),
+        "{uneven}"
+    );
+}
+
+#[test]
+fn the_timers_of_a_demo_are_left_out_unless_the_user_has_set_them() {
+    let set = |parts: &str| {
+        let files = files_of(&format!("scenario=stage{parts}"));
+        let lines = files
+            .iter()
+            .flat_map(|file| file.text.lines())
+            .filter(|line| !line.starts_with('#'));
+        let is_timer = |line: &&str| {
+            [".ms=", "_MS:", "batch.size", "max.poll", "NUM_PARTITIONS"]
+                .iter()
+                .any(|part| line.contains(part))
+        };
+        Vec::from_iter(lines.filter(is_timer).map(|line| line.trim().to_owned()))
+    };
+    assert_eq!(set(""), [""; 0]);
+    assert_eq!(set(";batch.size=1024"), ["batch.size=1024"]);
+    assert_eq!(
+        set(";@3=redeploy-consumers:max.poll.records%3D7"),
+        ["max.poll.records=7"]
+    );
+    assert_eq!(
+        set(";delivery.timeout.ms=7000")[..2],
+        ["request.timeout.ms=6000", "delivery.timeout.ms=7000"]
+    );
+    assert_eq!(
+        set(";broker.session.timeout.ms=1500"),
+        [
+            r#"KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "500""#,
+            r#"KAFKA_BROKER_SESSION_TIMEOUT_MS: "1500""#
+        ]
+    );
 }
 
 #[test]
