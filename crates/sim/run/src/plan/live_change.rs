@@ -3,6 +3,7 @@
 use crate::Run;
 use partitura_engine::setup::{Redeployment, Scope, Setting};
 use partitura_engine::sim::{Command, Focus};
+use partitura_engine::wire::check_topic_name;
 use partitura_lesson::is_free_mode;
 
 partitura_format::table! {
@@ -52,6 +53,19 @@ impl Run {
             ChangeEffect::NewRun
         }
     }
+}
+
+/// Refuses a typed value that would fail only later. A link or a file may still have it, so that it keeps its run.
+pub(crate) fn check_typed(setting: &Setting, value: &str) -> Result<(), String> {
+    let name = value.trim();
+    let is_valid = |name: &str| check_topic_name(name).is_ok();
+    if setting == Setting::TOPIC && is_valid(name) && !is_valid(&format!("{name}-retry-1")) {
+        return Err(
+            "The name of a topic can have 241 characters, so that those of its retry topics fit into Kafka's 249."
+                .to_owned(),
+        );
+    }
+    Ok(())
 }
 
 /// Whether the running system can take another value of `setting` for the topic or group of `focus`.

@@ -1,7 +1,7 @@
 //! Acts on the running system, at the moment on the screen.
 
 use super::{IntentOutcome, Playback};
-use crate::plan::live_change::live_commands;
+use crate::plan::live_change::{check_typed, live_commands};
 use crate::{ActionOrigin, Run, RunChange, TargetSides};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -27,6 +27,10 @@ impl Playback {
     /// Changes a setting. In the free mode, whose run is continuous, and on the stage, the value applies from now on if
     /// the running system can take it. Otherwise this does what [`Run::set`] does, which may replay the run.
     pub(super) fn change_setting(&mut self, setting: &'static Setting, value: &str) -> IntentOutcome {
+        if let Err(problem) = check_typed(setting, value) {
+            self.problems.insert(setting.name, problem.clone());
+            return IntentOutcome::Refused(problem);
+        }
         // Finish any seek first, so that the change happens at the moment that the user sees.
         self.reach_moment();
         let has_past = self.now() > 0;

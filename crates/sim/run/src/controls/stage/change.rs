@@ -4,7 +4,7 @@ use super::StageTab;
 use super::keys::{self, KeyLoad, NamedKey};
 use crate::derived::capacity::ConsumerCapacity;
 use crate::derived::remedy::SettingChange;
-use crate::plan::live_change::live_commands;
+use crate::plan::live_change::{check_typed, live_commands};
 use crate::{Plan, Run};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::BrokerId;
@@ -184,7 +184,10 @@ impl StageChange {
             Ok::<_, String>(after.changes_from(&before))
         };
         let values = match self {
-            Self::Set(setting, value) => vec![(*setting, value.clone())],
+            Self::Set(setting, value) => {
+                check_typed(setting, value)?;
+                vec![(*setting, value.clone())]
+            }
             Self::Key(index, change) => changed_load(&|load| change_key(load, *index, change, focus))?,
             Self::AddKey(name) => changed_load(&|load| add_key(load, name))?,
             Self::TailRate(rate) => changed_load(&|load| {

@@ -2,7 +2,7 @@
 
 use crate::derived::remedy::SettingChange;
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule};
-use partitura_engine::setup::Setting;
+use partitura_engine::setup::{MAX_KEY_BYTES, Setting};
 use partitura_engine::sim::Focus;
 
 /// The names of the keys that the stage makes for a long tail begin with this.
@@ -10,6 +10,8 @@ const TAIL_PREFIX: &str = "tail-";
 const TAIL_KEYS: usize = 24;
 /// The most keys that a run may have for the stage to change them. Each change lists all their weights in the link.
 const MAX_KEYS: usize = 100;
+/// The longest name of a key. Its rule is written behind it, and must fit into the length of a key, too.
+const MAX_NAME_BYTES: usize = MAX_KEY_BYTES - "=compound:country:4".len();
 
 /// A key that has a row of its own.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -89,6 +91,19 @@ impl KeyLoad {
             Err("The name of a key cannot have a line break or a tab.".to_owned())
         } else if self.named.iter().any(|key| key.name == name) || self.tail.iter().any(|key| key == name) {
             Err(format!("There is a key {name} already."))
+        } else if name.len() > MAX_NAME_BYTES {
+            Err(format!(
+                "The name of a key can have {MAX_NAME_BYTES} bytes, so that a salt or a second part still fits."
+            ))
+        } else if let Some(other) = self
+            .named
+            .iter()
+            .find(|key| is_part_of(name, &key.name) || is_part_of(&key.name, name))
+        {
+            Err(format!(
+                "With a salt or a second part, {name} and {} could become the same key.",
+                other.name
+            ))
         } else if name.starts_with(TAIL_PREFIX) {
             Err(format!("Names that begin with {TAIL_PREFIX} belong to the long tail."))
         } else {
@@ -175,6 +190,13 @@ impl KeyLoad {
             format!("each:{rules}")
         }
     }
+}
+
+/// Whether a salt or a second part can turn `key` into `name`, as in `book#1` and `book|country-1`.
+fn is_part_of(name: &str, key: &str) -> bool {
+    let suffix = name.strip_prefix(key).unwrap_or_default();
+    let is_salt = suffix.strip_prefix('#').is_some_and(|salt| salt.parse::<u32>().is_ok());
+    is_salt || suffix.starts_with("|country-")
 }
 
 /// Writes a list with an entry on each line, so that an entry can have a comma.

@@ -92,6 +92,29 @@ fn named(rates: &[(&str, u32)]) -> Vec<(String, u32)> {
 }
 
 #[test]
+fn a_name_that_cannot_work_is_refused_where_it_is_typed() {
+    let mut stage = Stage::open(FREE_MODE);
+    stage.adjust(StageChange::AddKey("cup#2".to_owned()));
+    let topic = |length| "t".repeat(length);
+    let keys = ["book#1", "book|country-0", "cup", &"k".repeat(238)].map(|name| StageChange::AddKey(name.to_owned()));
+    for change in keys.into_iter().chain([StageChange::Set(Setting::TOPIC, topic(242))]) {
+        assert!(!change.is_possible(stage.playback.run()), "{change:?}");
+    }
+    let outcome = stage.playback.execute(Intent::Set(Setting::TOPIC, topic(242)));
+    assert!(matches!(outcome, IntentOutcome::Refused(_)), "{outcome:?}");
+
+    stage.adjust(StageChange::Set(Setting::TOPIC, topic(241)));
+    stage.adjust(StageChange::Key(0, KeyChange::Rename("k".repeat(237))));
+    for change in [
+        KeyChange::Salts(8),
+        KeyChange::Compound(true),
+        KeyChange::Throttle(true),
+    ] {
+        stage.adjust(StageChange::Key(0, change));
+    }
+}
+
+#[test]
 fn each_key_is_sent_at_its_own_rate() {
     let mut stage = Stage::open(FREE_MODE);
     stage.adjust(StageChange::Key(1, KeyChange::Rename(" a, b=c:1 ".to_owned())));
