@@ -27,7 +27,12 @@ func kafka(t *testing.T) (brokers []string, api func(path, body string) map[stri
 		t.Fatal(err)
 	}
 	return strings.Split(bootstrap, ","), func(path, body string) (answer map[string]any) {
-		response, err := http.Post(strings.TrimSuffix(page, "#live")+"api/"+path, "", strings.NewReader(body))
+		url, fragment, _ := strings.Cut(page, "#")
+		request, _ := http.NewRequest("POST", url+"api/"+path, strings.NewReader(body))
+		if token, ok := strings.CutPrefix(fragment, "live;token="); ok {
+			request.Header.Set("Authorization", "Bearer "+token)
+		}
+		response, err := http.DefaultClient.Do(request)
 		if err != nil || json.NewDecoder(response.Body).Decode(&answer) != nil || response.StatusCode != 200 {
 			t.Fatal(err, answer)
 		}

@@ -8,10 +8,15 @@ import { Kafka, logLevel, Partitioners } from "kafkajs";
 
 const server = spawn(process.env.PARTITURA ?? "partitura", ["serve", "--port", "0"]);
 const [ready] = await once(createInterface(server.stdout), "line");
-const [, bootstrap, url] = ready.match(/^ready: bootstrap (\S+) page (http:\/\/[^/]+)/);
+const [, bootstrap, url, token] = ready.match(/^ready: bootstrap (\S+) page (\S+)\/#live(?:;token=(\S+))?/);
+const headers = token ? { Authorization: `Bearer ${token}` } : {};
 
 async function api(path, body) {
-  const response = await fetch(`${url}/api/${path}`, body && { method: "POST", body: JSON.stringify(body) });
+  const response = await fetch(`${url}/api/${path}`, {
+    method: body ? "POST" : "GET",
+    headers,
+    body: JSON.stringify(body),
+  });
   const answer = await response.json();
   assert.ok(response.ok, answer.error);
   return answer;

@@ -12,11 +12,14 @@ from confluent_kafka import Producer
 
 class Kafka:
     def __init__(self, ready):
-        self.bootstrap, self.host = re.match(r"ready: bootstrap (\S+) page http://([^/]+)", ready).groups()
+        found = re.match(r"ready: bootstrap (\S+) page http://([^/]+)/#live(?:;token=(\S+))?", ready)
+        self.bootstrap, self.host, token = found.groups()
+        self.headers = {"Authorization": f"Bearer {token}"} if token else {}
 
     def api(self, path, **body):
         connection = http.client.HTTPConnection(self.host)
-        connection.request("GET" if path == "verdict" else "POST", f"/api/{path}", body and json.dumps(body) or None)
+        method = "GET" if path == "verdict" else "POST"
+        connection.request(method, f"/api/{path}", body and json.dumps(body) or None, self.headers)
         answer = json.load(response := connection.getresponse())
         assert response.status == 200, answer
         return answer

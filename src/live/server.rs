@@ -81,7 +81,12 @@ fn with_token(request: RequestBuilder) -> RequestBuilder {
 }
 
 async fn get(path: &str) -> Result<Response, RequestFailure> {
-    check_response(with_token(Request::get(path)).send().await).await
+    let sent = token::current();
+    let response = check_response(with_token(Request::get(path)).send().await).await;
+    if let (Err(RequestFailure::NoToken), Some(sent)) = (&response, sent) {
+        token::forget(&sent);
+    }
+    response
 }
 
 /// Returns the response if it is successful.

@@ -12,6 +12,11 @@ pub(super) fn current() -> Option<String> {
         .or_else(|| store::read::<TabState>().live_token)
 }
 
+/// Forgets a token that the server has rejected. It is from an earlier server, and the present one may need none.
+pub(super) fn forget(rejected: &str) {
+    store::change(|tab: &mut TabState| _ = tab.live_token.take_if(|stored| stored == rejected));
+}
+
 /// Moves the full token from the address into the tab's storage, because an address gets projected and copied. Returns
 /// whether the address changes. Without storage the token stays, or the page would lose it.
 pub(super) fn move_out_of_address() -> bool {

@@ -25,12 +25,14 @@ async function serve(...more) {
   program.stderr.on("data", (text) => (notices += text));
   const ended = once(program, "exit");
   const [line] = await once(createInterface(program.stdout), "line");
-  const [, bootstrap, address] = line.match(/^ready: bootstrap (\S+) page (\S+)/);
+  const [, bootstrap, link, address, token] = line.match(/^ready: bootstrap (\S+) page ((\S+#live)(?:;token=(\S+))?)/);
+  const headers = token ? { Authorization: `Bearer ${token}` } : {};
+  const api = (path, body) => fetch(new URL(`/api/${path}`, address), { method: body ? "POST" : "GET", headers, body });
   const stop = async () => {
     program.kill("SIGKILL");
     await ended;
   };
-  return { bootstrap, address, port: new URL(address).port, notices: () => notices, stop };
+  return { bootstrap, link, address, api, port: new URL(address).port, notices: () => notices, stop };
 }
 
 const connect = (server, clientId) =>
@@ -43,7 +45,7 @@ const test = base.extend({
     const exceptions = [];
     page.on("pageerror", (error) => exceptions.push(error.message));
     await page.addInitScript(watchCanvases);
-    await page.goto(server.address);
+    await page.goto(server.link);
     await use(server);
     await server.stop();
     expect(exceptions).toEqual([]);
@@ -67,7 +69,7 @@ const test = base.extend({
 });
 
 const expectPainted = (page, text) => expect.poll(async () => (await paintedTexts(page)).join()).toContain(text);
-const status = async (server) => (await fetch(new URL("/api/status", server.address))).json();
+const status = async (server) => (await server.api("status")).json();
 
 /** Waits until the page has compared a digest from after this moment, and has found no difference. */
 async function expectAgreement(page, server) {
@@ -121,18 +123,18 @@ test("a click crashes a broker of the server, and the picture can go back while 
 });
 
 test("the result names a lost record, with its value and its cause", async ({ page, server, clients }) => {
-  await fetch(new URL("/api/actions", server.address), { method: "POST", body: "leader:isolate" });
+  await server.api("actions", "leader:isolate");
   await clients.send(1);
   const lost = id(page, "verdict-rows-lost").getByRole("listitem").first();
   await lost.getByTitle("Show its value").click();
   await expect(id(page, "real-record")).toContainText(/order of (anna|ben)/);
   await page.keyboard.press("Escape");
-  const verdict = await (await fetch(new URL("/api/verdict", server.address))).json();
+  const verdict = await (await server.api("verdict")).json();
   await expect(id(page, "verdict-lost")).toHaveAttribute("data-value", String(verdict.lost));
   await expect(id(page, "verdict-clients")).toContainText("shopwrote 6 records");
   await id(lost, "verdict-why").click();
   await expect(id(page, "why")).toContainText(/fenced broker.*You cut the network/);
-  await fetch(new URL("/api/actions", server.address), { method: "POST", body: "recover" });
+  await server.api("actions", "recover");
   await expectAgreement(page, server);
 });
 
@@ -143,6 +145,7 @@ test("the page waits for the first topic, says when the server is gone, and foll
   await expect(id(page, "live-waiting")).toContainText(`bootstrap.servers=${server.bootstrap}`);
   await server.stop();
   await expect(id(page, "live")).toContainText("The server does not answer");
+  // That one has other tokens, and needs none on this machine.
   const next = await serve("--http-port", server.port);
   try {
     await expect(id(page, "live-waiting")).toContainText(`bootstrap.servers=${next.bootstrap}`);
@@ -157,7 +160,6 @@ test("the printed read-only link shows the run and changes nothing", async ({ pa
   await expect.poll(server.notices).toMatch(printed);
   const [, link] = server.notices().match(printed);
   // The tab has had the full token before.
-  await page.goto(`${server.address};token=teacher`);
   await expect(page).toHaveURL(server.address);
   await page.goto(link);
   await expect(id(page, "live")).toContainText("Read-only");
@@ -177,10 +179,8 @@ test.describe(() => {
   test.use({ serviceWorkers: "block" });
 
   test("the page asks for a token, and keeps the full one out of sight", async ({ page, server }) => {
-    // The server asks only other machines for a token, so the route answers in its place.
-    await page.route("**/api/**", (route) =>
-      route.request().headers().authorization === "Bearer teacher" ? route.continue() : route.fulfill({ status: 401 }),
-    );
+    await expect(page).toHaveURL(server.address);
+    await page.evaluate(() => sessionStorage.clear());
     await page.reload();
     await expect(id(page, "live")).toContainText("This page needs a token. Open the whole link");
     await page.goto(`${server.address};token=teacher`);

@@ -1,7 +1,7 @@
 //! `partitura export`: writes a design as files for a real Kafka.
 
 use crate::end::Failure;
-use crate::input::{fragment_of_argument, read_link, read_scenario};
+use crate::input::{check_not_overwritten, fragment_of_argument, read_link, read_scenario};
 use partitura_engine::setup::Setup;
 use partitura_export::design_files;
 use partitura_run::Run;
@@ -31,6 +31,9 @@ pub(crate) struct Args {
 pub(crate) fn export(args: &Args) -> Result<(), Failure> {
     let files = design_files(&read_design(&args.file)?);
     let mut paths = files.iter().map(|file| args.to.join(&file.name));
+    paths
+        .clone()
+        .try_for_each(|path| check_not_overwritten(&args.file, &path))?;
     if !args.force
         && let Some(path) = paths.find(|path| path.exists())
     {

@@ -150,3 +150,15 @@ pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
     }
     Ok(link)
 }
+
+/// Refuses to write `output` if that would replace the file `input`, under whichever name.
+pub(crate) fn check_not_overwritten(input: &Path, output: &Path) -> Result<(), Failure> {
+    if input.is_file() && output.is_file() && same_file::is_same_file(input, output).unwrap_or(false) {
+        return Err(Failure::BadInput(format!(
+            "writing {} would replace {}: choose another file",
+            output.display(),
+            input.display()
+        )));
+    }
+    Ok(())
+}

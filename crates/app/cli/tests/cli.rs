@@ -589,6 +589,16 @@ fn a_key_that_is_not_text_is_refused() {
 }
 
 #[test]
+fn no_output_replaces_its_input() {
+    let text = fs::read_to_string(WORLD_CUP).unwrap();
+    let file = Temporary::new("own-input.toml", &text);
+    for [command, option] in [["run", "--trace"], ["serve", "--journal"], ["serve", "--verdict"]] {
+        assert!(refused(&[command, file.path(), option, file.path()]).contains("would replace"));
+        assert_eq!(fs::read_to_string(file.path()).unwrap(), text);
+    }
+}
+
+#[test]
 fn a_closed_output_is_not_an_error() {
     let mut child = program()
         .args(["hash", "--partitions", "4", "-"])

@@ -86,6 +86,9 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     }
 
     // There are two runs if the file compares them. Only the left one writes a trace.
+    if let Some(trace) = &args.trace {
+        crate::input::check_not_overwritten(&args.file, trace)?;
+    }
     let (mut runs, link) = played::read(&args.file)?;
     let mut summary = play(&mut runs[0], link.as_ref(), args, args.trace.as_deref())?;
     if let Some(right) = runs.get_mut(1) {

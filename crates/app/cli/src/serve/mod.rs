@@ -3,7 +3,7 @@
 mod text;
 
 use crate::end::Failure;
-use crate::input::{parse_scenario, read_text};
+use crate::input::{check_not_overwritten, parse_scenario, read_text};
 use partitura_engine::setup::Setting;
 use partitura_lesson::journal::{JournalHeader, Replay};
 use partitura_serve::{Certificate, ServeLimits, ServeOptions, ServeVerdict, ServerAddresses, Users, scenario};
@@ -36,10 +36,13 @@ pub(crate) struct Args {
     /// Host name to advertise to clients [default: the address the client connected to]
     #[arg(long, value_name = "HOST", env = "PARTITURA_ADVERTISE")]
     advertise: Option<String>,
+    /// Address for the web app and HTTP API, so that others can watch while the Kafka ports stay closed [default: --host]
+    #[arg(long, value_name = "ADDRESS", value_parser = parse_host)]
+    http_host: Option<IpAddr>,
     /// Port for the web app and HTTP API [default: --port plus 100, or any free port]
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
-    /// Bearer token that gives other machines full access to the web app and HTTP API [default: random]
+    /// Bearer token for full access to the HTTP API. With either token set, this machine needs one, too [default: random]
     #[arg(long, env = "PARTITURA_TOKEN", hide_env_values = true)]
     token: Option<String>,
     /// Bearer token of the read-only link, with which other machines can only watch [default: random]
@@ -56,7 +59,7 @@ pub(crate) struct Args {
     /// Enable TLS with a temporary certificate. The CA file's path is printed at startup and set in PARTITURA_CA_FILE
     #[arg(long)]
     tls: bool,
-    /// Enable TLS with this PEM certificate chain
+    /// Enable TLS with this PEM certificate chain, also for the web app and HTTP API
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     tls_cert: Option<PathBuf>,
     /// PEM private key for --tls-cert
@@ -107,12 +110,18 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
 
     let given_certificate = args.tls_cert.clone().zip(args.tls_key.clone());
     let given_certificate = given_certificate.map(|(chain, key)| Certificate::Given { chain, key });
+    let mut used = Vec::from_iter([&args.scenario, &args.tls_cert, &args.tls_key].into_iter().flatten());
+    for output in args.verdict.iter().chain(&args.journal) {
+        used.iter().try_for_each(|other| check_not_overwritten(other, output))?;
+        used.push(output);
+    }
     let verdict_file = args.verdict.as_deref().map(create).transpose()?;
     let options = ServeOptions {
         scenario,
         host: args.host,
         advertised_host: args.advertise.clone(),
         port: args.port,
+        http_host: args.http_host,
         http_port: args.http_port,
         token: args.token.clone(),
         read_only_token: args.read_only_token.clone(),
@@ -207,12 +216,18 @@ fn greet(ready: &ServerAddresses, args: &Args) {
     let page = &ready.page;
     let authority = authority.unwrap_or_default();
     _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");
-    // Nobody else can watch a server on a loopback address, so the link appears there only on request.
-    if !args.host.is_loopback() || args.read_only_token.is_some() {
+    let http_host = args.http_host.unwrap_or(args.host);
+    // Others reach a loopback address only through a tunnel, for which the user sets a token.
+    if !http_host.is_loopback() || args.token.is_some() || args.read_only_token.is_some() {
         eprintln!("Read-only link, for others to watch: {}", ready.read_only_page);
     }
     if args.host.is_unspecified() && args.advertise.is_none() {
         eprintln!("For links that work on other machines, pass this machine's address as --advertise.");
+    } else if http_host.is_unspecified() && args.advertise.is_none() {
+        eprintln!("For links that work on other machines, pass this machine's address as --http-host.");
+    }
+    if !args.host.is_loopback() && args.user.is_empty() {
+        eprintln!("Any Kafka client that reaches these ports can read and write. --http-host opens only the page.");
     }
     eprintln!(
         "This is a simulated Kafka for testing and teaching. No data is kept after exit. For a real cluster, see partitura export."

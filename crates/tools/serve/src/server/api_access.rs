@@ -1,5 +1,5 @@
 //! Access control for the HTTP API. Programs and the server's own page may use it, but other web pages may not. From
-//! another machine, each request needs a token.
+//! another machine, each request needs a token, and so it does from this one if the user has set a token.
 
 use crate::ServeError;
 use axum::http::{HeaderMap, Method, header};
@@ -37,7 +37,7 @@ impl ApiToken {
 /// Why a request may not use the HTTP API.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum AccessDenied {
-    /// The request comes from another machine, and has neither of the tokens.
+    /// The request needs a token and has none, or it has an unknown one.
     NoToken,
     /// The request has the read-only token, but is not a read.
     ReadOnly,
@@ -49,6 +49,10 @@ pub(super) struct ApiAccess {
     advertised_host: Option<String>,
     pub(super) full_token: ApiToken,
     read_only_token: ApiToken,
+    /// Whether a request from a loopback address needs no token. A tunnel comes from one, too.
+    trusts_loopback: bool,
+    /// `http`, or `https` if the page has a certificate.
+    pub(super) scheme: &'static str,
 }
 
 impl ApiAccess {
@@ -58,6 +62,7 @@ impl ApiAccess {
         full_token: Option<String>,
         read_only_token: Option<String>,
     ) -> Result<Self, ServeError> {
+        let trusts_loopback = full_token.is_none() && read_only_token.is_none();
         let full_token = ApiToken::new(full_token)?;
         let read_only_token = ApiToken::new(read_only_token)?;
         if full_token.matches(read_only_token.as_str()) {
@@ -69,13 +74,14 @@ impl ApiAccess {
             advertised_host,
             full_token,
             read_only_token,
+            trusts_loopback,
+            scheme: "http",
         })
     }
 
     /// Returns the link to the live page of the server at `url`, which listens on `host`.
     pub(super) fn page_link(&self, url: &str, host: IpAddr) -> String {
-        // Only this machine reaches a loopback address, and it needs no token.
-        if host.is_loopback() {
+        if host.is_loopback() && self.trusts_loopback {
             format!("{url}/#live")
         } else {
             format!("{url}/#live;token={}", self.full_token.as_str())
@@ -102,7 +108,8 @@ impl ApiAccess {
             return Err("this server does not have that host name: use its address, or see --advertise");
         }
         // Programs send neither header. `Sec-Fetch-Site: none` means that the user has opened the URL themselves.
-        let is_own = value(header::ORIGIN.as_str()).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
+        let is_own = value(header::ORIGIN.as_str())
+            .is_none_or(|origin| origin.split_once("://") == Some((self.scheme, host)))
             && value("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
         if !is_own {
             return Err("another web page must not use this server");
@@ -110,12 +117,14 @@ impl ApiAccess {
         Ok(())
     }
 
-    /// Lets this machine and the full token do everything, and the read-only token read. The path does not matter, so
+    /// Lets the full token and a trusted loopback address do everything, and the read-only token read. The path does not matter, so
     /// a new route is protected from the start.
     pub(super) fn check_token(&self, peer: IpAddr, method: &Method, headers: &HeaderMap) -> Result<(), AccessDenied> {
-        let given = headers
-            .get(header::AUTHORIZATION)
-            .and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
+        let authorization = headers.get(header::AUTHORIZATION);
+        let given = authorization.and_then(|value| {
+            let (scheme, token) = value.to_str().ok()?.split_once(' ')?;
+            scheme.eq_ignore_ascii_case("Bearer").then(|| token.trim())
+        });
         let has = |token: &ApiToken| given.is_some_and(|given| token.matches(given));
 
         // This also holds on this machine, so that the read-only link changes nothing wherever it is opened.
@@ -127,7 +136,8 @@ impl ApiAccess {
         }
         // Only loopback counts as this machine. A container's published port can forward from any other address, even
         // from the container's own.
-        if peer.to_canonical().is_loopback() || has(&self.full_token) {
+        let is_trusted = self.trusts_loopback && peer.to_canonical().is_loopback() && authorization.is_none();
+        if is_trusted || has(&self.full_token) {
             return Ok(());
         }
         Err(AccessDenied::NoToken)
@@ -179,12 +189,35 @@ mod tests {
     fn each_link_has_only_its_own_token() {
         let access = ApiAccess::new(None, Some("teacher".to_owned()), Some("class".to_owned())).unwrap();
         let url = "http://localhost:9192";
-        assert_eq!(access.page_link(url, [127, 0, 0, 1].into()), format!("{url}/#live"));
-        assert_eq!(
-            access.page_link(url, [0; 4].into()),
-            format!("{url}/#live;token=teacher")
-        );
+        let loopback = [127, 0, 0, 1].into();
+        assert_eq!(access.page_link(url, loopback), format!("{url}/#live;token=teacher"));
+        let random = ApiAccess::new(None, None, None).unwrap();
+        assert_eq!(random.page_link(url, loopback), format!("{url}/#live"));
+        assert!(random.page_link(url, [0; 4].into()).contains(";token="));
         assert_eq!(access.read_only_link(url), format!("{url}/#live;read-only=class"));
+    }
+
+    #[test]
+    fn this_machine_needs_no_token_until_one_is_set_and_never_gets_in_with_an_unknown_one() {
+        let change = |tokens: [Option<&str>; 2], given: &[_]| {
+            let [full, read_only] = tokens.map(|token| token.map(str::to_owned));
+            let access = ApiAccess::new(None, full, read_only).unwrap();
+            let results = ["127.0.0.1", "::1", "::ffff:127.0.0.1"]
+                .map(|peer| access.check_token(peer.parse().unwrap(), &Method::POST, &headers(given)));
+            assert_eq!(results, [results[0]; 3]);
+            results[0]
+        };
+        assert_eq!(change([None, None], &[]), Ok(()));
+        for unknown in ["Bearer earlier", "Basic YTpi", ""] {
+            assert_eq!(
+                change([None, None], &[("authorization", unknown)]),
+                Err(AccessDenied::NoToken)
+            );
+        }
+        assert_eq!(change([Some("teacher"), None], &[]), Err(AccessDenied::NoToken));
+        assert_eq!(change([None, Some("class")], &[]), Err(AccessDenied::NoToken));
+        let lower_case = [("authorization", "bearer class")];
+        assert_eq!(change([None, Some("class")], &lower_case), Err(AccessDenied::ReadOnly));
     }
 
     #[test]

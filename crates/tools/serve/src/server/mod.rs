@@ -16,6 +16,7 @@ pub use test_cluster::TestCluster;
 pub use tls::Certificate;
 
 use crate::{Gateway, ServeError, ServeLimits, ServeVerdict, Users, scenario};
+use axum::serve::ListenerExt as _;
 use cluster::{Cluster, ClusterMessage};
 use control::Control;
 use interruption::Interruption;
@@ -27,6 +28,7 @@ use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::time::Duration;
 use tempfile::NamedTempFile;
+use tls::TlsListener;
 use tokio::process::{Child, Command};
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
@@ -45,14 +47,17 @@ pub struct ServeOptions {
     pub advertised_host: Option<String>,
     /// The port of the first broker; 0 for any free ports.
     pub port: u16,
+    /// The address of the page and the HTTP API. Defaults to `host`.
+    pub http_host: Option<IpAddr>,
     /// The port of the page and the HTTP API. Defaults to the first broker's port plus 100, or to any free port if that
     /// is taken.
     pub http_port: Option<u16>,
-    /// The token that gives other machines full access to the page and the HTTP API. Defaults to a random one.
+    /// The token that gives full access to the HTTP API. Defaults to a random one. If either token is set, a request
+    /// from this machine needs one, too.
     pub token: Option<String>,
     /// The token with which other machines can only watch. Defaults to a random one.
     pub read_only_token: Option<String>,
-    /// The TLS certificate. If set, the broker ports accept only TLS.
+    /// The TLS certificate. If set, the broker ports accept only TLS. A given one also covers the page and the HTTP API.
     pub tls: Option<Certificate>,
     /// The SASL users. If there are any, every client must authenticate.
     pub users: Users,
@@ -80,6 +85,7 @@ impl ServeOptions {
             host: Ipv4Addr::LOCALHOST.into(),
             advertised_host: None,
             port: 0,
+            http_host: None,
             http_port: Some(0),
             token: None,
             read_only_token: None,
@@ -105,7 +111,7 @@ pub struct ServerAddresses {
     pub url: String,
     /// The token that gives full access to the HTTP API.
     pub token: String,
-    /// The URL of the live page. It contains `token`, unless the server listens on a loopback address.
+    /// The URL of the live page. It contains `token`, unless the page is on a loopback address and no token is set.
     pub page: String,
     /// The URL of the live page with the read-only token.
     pub read_only_page: String,
@@ -163,6 +169,8 @@ impl Server {
         // authority.
         let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);
         let names = names.into_iter().chain(options.advertised_host.clone()).collect();
+        // No browser trusts a generated certificate.
+        let has_https = matches!(options.tls, Some(Certificate::Given { .. }));
         let (tls, authority) = options
             .tls
             .map(|certificate| certificate.load(names))
@@ -178,29 +186,40 @@ impl Server {
         let brokers = gateway.world().setup().brokers;
         let control = Control(sender.clone());
         let hosts = (options.host, options.advertised_host.clone());
-        let shared = socket::SharedSocketState::new(sender, tls);
+        let shared = socket::SharedSocketState::new(sender, tls.clone());
         let ports = Ports::open(hosts, options.port, brokers, shared).await?;
 
         // The HTTP API, and the addresses to tell the user.
-        let listener = ports.open_for_http(options.http_port).await?;
+        let http_host = options.http_host.unwrap_or(options.host);
+        let listener = ports.open_for_http(http_host, options.http_port).await?;
         let http_port = listener
             .local_addr()
             .map_err(ServeError::io("read the HTTP port"))?
             .port();
-        let access = api_access::ApiAccess::new(options.advertised_host, options.token, options.read_only_token)?;
-        let url = format!("http://{}", ports.address(http_port));
+        let mut access = api_access::ApiAccess::new(options.advertised_host, options.token, options.read_only_token)?;
+        if has_https {
+            access.scheme = "https";
+        }
+        let url = format!("{}://{}", access.scheme, ports.address(http_host, http_port));
         let authority = authority.flatten();
         let ready = ServerAddresses {
             bootstrap: ports.bootstrap(brokers),
             token: access.full_token.as_str().to_owned(),
-            page: access.page_link(&url, options.host),
+            page: access.page_link(&url, http_host),
             read_only_page: access.read_only_link(&url),
             url,
             authority: authority.as_ref().map(|file| file.path().to_owned()),
         };
 
-        let api = http::router(control.clone(), access, options.page);
-        tokio::spawn(axum::serve(listener, api.into_make_service_with_connect_info::<SocketAddr>()).into_future());
+        let api =
+            http::router(control.clone(), access, options.page).into_make_service_with_connect_info::<SocketAddr>();
+        match tls {
+            // Axum tells the peer's address for a listener of our own only through `tap_io`.
+            Some(tls) if has_https => {
+                tokio::spawn(axum::serve(TlsListener::new(listener, tls).tap_io(|_| {}), api).into_future())
+            }
+            _ => tokio::spawn(axum::serve(listener, api).into_future()),
+        };
         Ok(Self {
             ready,
             control,

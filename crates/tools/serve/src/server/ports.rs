@@ -119,15 +119,18 @@ impl Ports {
         }
     }
 
-    pub(super) async fn open_for_http(&self, port: Option<u16>) -> Result<TcpListener, ServeError> {
-        let bind = |port| TcpListener::bind((self.host, port));
+    pub(super) async fn open_for_http(&self, host: IpAddr, port: Option<u16>) -> Result<TcpListener, ServeError> {
+        let bind = |port| TcpListener::bind((host, port));
         let listener = match (bind(port.unwrap_or(self.first.saturating_add(100))).await, port) {
             (Err(_), None) => bind(0).await,
             (listener, _) => listener,
         };
         listener.map_err(|source| ServeError::Bind {
-            address: (self.host, port.unwrap_or(0)).into(),
-            option: "--http-port",
+            address: (host, port.unwrap_or(0)).into(),
+            option: match source.kind() {
+                io::ErrorKind::AddrNotAvailable => "--http-host",
+                _ => "--http-port",
+            },
             source,
         })
     }
@@ -136,12 +139,12 @@ impl Ports {
         self.first + u16::from(broker.0) - 1
     }
 
-    /// Returns `host:port`, with the advertised host or else an address at which this machine reaches the server.
-    pub(super) fn address(&self, port: u16) -> String {
-        let own = if self.host.is_unspecified() {
+    /// Returns `host:port`, with the advertised host or else an address at which this machine reaches `host`.
+    pub(super) fn address(&self, host: IpAddr, port: u16) -> String {
+        let own = if host.is_unspecified() {
             Ipv4Addr::LOCALHOST.into()
         } else {
-            self.host
+            host
         };
         self.advertised.as_ref().map_or_else(
             || SocketAddr::new(own, port).to_string(),
@@ -150,7 +153,7 @@ impl Ports {
     }
 
     pub(super) fn bootstrap(&self, brokers: u8) -> String {
-        Vec::from_iter((1..=brokers).map(|n| self.address(self.port(BrokerId(n))))).join(",")
+        Vec::from_iter((1..=brokers).map(|n| self.address(self.host, self.port(BrokerId(n))))).join(",")
     }
 
     pub(super) fn set_short_of_memory(&self, is_short: bool) {

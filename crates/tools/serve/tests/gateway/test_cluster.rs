@@ -59,6 +59,10 @@ async fn it_takes_faults_and_is_as_new_after_a_reset() {
 
 /// A connection with TLS, of a client that trusts only the certificate in this file.
 fn connect_securely(cluster: &TestCluster, trusted: &Path) -> impl Read + Write + use<> {
+    secured(connect(cluster).unwrap(), trusted)
+}
+
+fn secured(stream: TcpStream, trusted: &Path) -> impl Read + Write + use<> {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(trusted).unwrap()).unwrap();
     #[expect(deprecated, reason = "there is only one provider")]
@@ -66,7 +70,7 @@ fn connect_securely(cluster: &TestCluster, trusted: &Path) -> impl Read + Write 
         .with_root_certificates(roots)
         .with_no_client_auth();
     let session = ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
-    StreamOwned::new(session, connect(cluster).unwrap())
+    StreamOwned::new(session, stream)
 }
 
 #[test]
@@ -82,6 +86,15 @@ fn with_tls_it_answers_only_a_client_that_speaks_it() {
     assert_eq!(ask(&mut connect(&cluster).unwrap(), &handshake), None);
     drop(cluster);
     assert!(!authority.exists());
+}
+
+#[test]
+fn the_page_can_have_another_address_than_the_brokers() {
+    let mut options = ServeOptions::for_test(&["brokers=1"]).unwrap();
+    options.http_host = Some(std::net::Ipv4Addr::UNSPECIFIED.into());
+    let cluster = TestCluster::with_options(options).unwrap();
+    assert!(cluster.ready().page.contains("#live;token="));
+    assert!(cluster.bootstrap().starts_with("127.0.0.1:"));
 }
 
 #[test]
@@ -101,6 +114,20 @@ fn it_takes_a_given_certificate_and_names_a_wrong_file() {
     let cluster = start(&chain, &key).unwrap();
     let metadata = frame(&MetadataRequest::default(), 4).unwrap();
     assert!(ask(&mut connect_securely(&cluster, &chain), &metadata).is_some());
+
+    // The page has the certificate, too. A client that says nothing holds up no other.
+    let address = cluster.ready().url.strip_prefix("https://").unwrap();
+    let _silent = TcpStream::connect(address).unwrap();
+    let mut page = secured(TcpStream::connect(address).unwrap(), &chain);
+    write!(
+        page,
+        "GET /api/status HTTP/1.1\r\nHost: localhost\r\nOrigin: https://localhost\r\n\r\n"
+    )
+    .unwrap();
+    let mut status = [0; 12];
+    page.read_exact(&mut status).unwrap();
+    assert_eq!(&status, b"HTTP/1.1 200");
+
     let refusal = |chain, key| start(chain, key).err().unwrap().to_string();
     assert!(refusal(&key, &key).contains("key.pem: no PEM certificate"));
     assert!(refusal(&chain, &chain).contains("chain.pem: no unencrypted PEM private key"));

@@ -26,6 +26,7 @@ class OrdersTest {
 
     static String api(String path, String body) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(page).resolve("/api/" + path));
+        if (page.contains(";token=")) request.header("Authorization", "Bearer " + page.split(";token=")[1]);
         request.POST(HttpRequest.BodyPublishers.ofString(body));
         var response = HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertEquals(200, response.statusCode(), response.body());

@@ -139,8 +139,8 @@ async fn only_with_token(
     match api.visitors.check_token(peer.ip(), request.method(), request.headers()) {
         Ok(()) => next.run(request).await,
         Err(AccessDenied::NoToken) => {
-            let why = "a request from another machine, or from outside the server's container, needs a token from \
-                       the links that the server has printed: send it as Authorization: Bearer TOKEN";
+            let why = "this request needs a token from the links that the server has printed: send it as \
+                       Authorization: Bearer TOKEN";
             let challenge = [(header::WWW_AUTHENTICATE, "Bearer")];
             (challenge, failure(StatusCode::UNAUTHORIZED, why)).into_response()
         }

@@ -98,8 +98,8 @@ fn access() -> ApiAccess {
 }
 
 #[tokio::test]
-async fn another_machine_without_a_token_gets_only_the_files_of_the_page() {
-    for peer in [OTHER_MACHINE, "::ffff:192.0.2.7", "2001:db8::7"] {
+async fn a_request_without_a_token_gets_only_the_files_of_the_page() {
+    for peer in [OTHER_MACHINE, "::ffff:192.0.2.7", "2001:db8::7", "127.0.0.1"] {
         from_peer(peer, async |client| {
             for token in [None, Some(""), Some("teach"), Some("classroom")] {
                 client.assert_denied(READS, token, 401).await;
@@ -125,18 +125,11 @@ async fn the_read_only_token_reads_and_changes_nothing_on_any_machine() {
 }
 
 #[tokio::test]
-async fn the_full_token_and_this_machine_may_do_everything() {
-    let stale = Some("of-an-earlier-server");
-    for (peer, token) in [
-        (OTHER_MACHINE, FULL),
-        ("127.0.0.1", None),
-        ("127.0.0.1", stale),
-        ("::1", None),
-        ("::ffff:127.0.0.1", None),
-    ] {
+async fn the_full_token_may_do_everything() {
+    for peer in [OTHER_MACHINE, "127.0.0.1"] {
         from_peer(peer, async |client| {
-            client.assert_admitted(READS, token).await;
-            client.assert_admitted(OTHERS, token).await;
+            client.assert_admitted(READS, FULL).await;
+            client.assert_admitted(OTHERS, FULL).await;
             assert!(client.has_crashed_broker().await);
         })
         .await;
