@@ -9,7 +9,7 @@ mod log;
 mod mark_area;
 mod system;
 
-pub use keys::{KeysView, open_key_file};
+pub use keys::{KeysView, is_key_file, open_key_file};
 
 use crate::context::{Pace, use_run};
 use partitura_lesson::ViewId;

@@ -85,6 +85,17 @@ test("a table that is dropped on the start page opens here, and a column of ids 
   await expect(id(page, "keys-bias")).toContainText("choose another column");
 });
 
+test("Open a file takes a table, and asks which of two columns is the key", async ({ page }) => {
+  await visit(page, "./");
+  const buffer = Buffer.from("customer,city,zip\nacme,Bonn,53111\nacme,Rome,118\nglobex,Rome,118\nhooli,Rome,118\n");
+  await id(page, "file").setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer });
+  await expect(id(page, "keys-problem")).toContainText("can be read in two ways");
+  await expect(id(page, "keys-otherwise")).toHaveText("City is the key");
+  await id(page, "keys-confirm").click();
+  await expect(id(page, "keys-problem")).toHaveCount(0);
+  await expect(id(page, "keys-top").locator("tr").filter({ hasText: "acme" })).toContainText("50");
+});
+
 test("a key does not stay for the next run", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;room=flow;room.key=mine");
   await page.evaluate(() => (location.hash = "v1;scenario=stage"));

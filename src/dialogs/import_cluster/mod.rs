@@ -6,7 +6,7 @@ mod report;
 use crate::browser::take_import_request;
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, RunContext, use_run};
-use crate::views::open_key_file;
+use crate::views::{is_key_file, open_key_file};
 use gloo::events::EventListener;
 use input::{Paste, PasteBox};
 use partitura_run::controls::intent::Intent;
@@ -47,14 +47,6 @@ pub fn open(context: &RunContext) {
     spawn_local(async move { dispatch.reduce_mut(|state| state.is_open = true) });
 }
 
-/// Whether the file is a table or a dump of records, by its name. No tool describes a cluster in those formats.
-fn has_keys(file: &gloo::file::File) -> bool {
-    let name = file.name().to_lowercase();
-    [".csv", ".tsv", ".jsonl", ".ndjson"]
-        .iter()
-        .any(|end| name.ends_with(end))
-}
-
 /// Whether the dialog covers the page.
 #[hook]
 pub fn use_is_open() -> bool {
@@ -81,7 +73,7 @@ pub fn ImportDialog() -> Html {
             }
             let answer_request = move || match take_import_request().as_deref() {
                 None => {}
-                Some([file]) if has_keys(file) && !dispatch.get().is_open => {
+                Some([file]) if is_key_file(&file.name()) && !dispatch.get().is_open => {
                     open_key_file(&context, AsRef::<web_sys::File>::as_ref(file).clone());
                 }
                 Some(files) => {

@@ -27,6 +27,14 @@ use yewdux::{Store, use_store_value};
 #[derive(Default, Clone, PartialEq, Store)]
 struct DroppedFile(Rc<RefCell<Option<web_sys::File>>>);
 
+/// Whether a file with that name is a table or a dump of records. No scenario and no description of a cluster is.
+pub fn is_key_file(name: &str) -> bool {
+    let name = name.to_lowercase();
+    [".csv", ".tsv", ".jsonl", ".ndjson"]
+        .iter()
+        .any(|end| name.ends_with(end))
+}
+
 /// Opens the view with the keys in `file`. The start page has no run to show it beside, so that opens the free mode.
 pub fn open_key_file(context: &RunContext, file: web_sys::File) {
     context.dispatch().set(DroppedFile(Rc::new(Some(file).into())));
