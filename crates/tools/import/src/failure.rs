@@ -98,7 +98,7 @@ impl BrokerFailure {
     /// Describes the failure, with the worst effect first.
     pub fn statements(&self) -> Vec<Statement> {
         if self.is_down {
-            let text = "The output has no in-sync replica on it, so it is assumed to be down already.";
+            let text = "It is in sync for no partition that has a leader, so it is assumed to be down already.";
             return vec![Statement::new(Severity::Warning, text)];
         }
         let unclean = "an unclean leader, and can lose acknowledged records.";
