@@ -135,7 +135,7 @@ impl Playback {
         let until = clock_ms(end);
         self.news = Some(match search.goal {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
-            Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.description),
+            Goal::Holds(_) => format!("From here to {until}, “{}” was not seen.", search.description),
         });
         self.jump_to_keyframe(search.from_us);
         let play = false;
