@@ -69,8 +69,8 @@ async function expectAllFiles(tab) {
 /** Fails unless the Web Worker can play the open run. */
 const expectWorker = async (tab) => expect(await exported(tab, "CSV")).toMatch(/^now_us,.*\n0,.*\n1000000,/);
 
-/** Lets the host lose each request for the file `name`. */
-const lose = (host, name) => (host.intercept = (request, response) => request.url.endsWith(name) && response.destroy());
+/** Lets the host lose each request for the file `name`. The response may not have its socket yet, and could not close it. */
+const lose = (host, name) => (host.intercept = (request) => request.url.endsWith(name) && request.socket.destroy());
 
 /** Tells the page that the network is back, until `locator` appears. */
 const reconnectUntil = (tab, locator) =>
