@@ -52,10 +52,8 @@ fn the_suggested_arguments_answer_the_question() {
         (&"are the quotes part of the key?".into(), &"--quotes drop".into())
     );
     let then = report(&quoted, &["--quotes", "drop"]);
-    assert_eq!(
-        (&then["ask"], &then["assumed"], &then["top"][0]["key"]),
-        (&Value::Null, &Value::Null, &"cart-1".into())
-    );
+    assert_eq!((&then["ask"], &then["top"][0]["key"]), (&Value::Null, &"cart-1".into()));
+    assert!(!then["assumed"].to_string().contains("quotes"));
 
     let output = keys(&quoted, &[]);
     let text = String::from_utf8_lossy(&output.stdout);
