@@ -156,6 +156,7 @@ impl<'w> Focus<'w> {
         // What has happened to the other records in the topic.
         balance.aborted = classes.count_new(aborted.iter());
         balance.removed = classes.count_new(identities.removed.iter());
+        balance.waiting += classes.count_new(self.unread_with_lost_commit_marker().iter());
         // A stored record that fits no class was never read either, although the search above has not found it.
         balance.uncounted = classes.count_new(classes.unclassified(&stored).iter());
         balance.never_read += balance.uncounted;
@@ -189,6 +190,22 @@ impl<'w> Focus<'w> {
             .without(&aborted)
             .without(&self.writes().identities.removed);
         lost.count() - lost_by_topic.count()
+    }
+
+    /// Returns the committed records ahead of the group that a later abort marker hides, because their commit marker is
+    /// lost. They count as never read only once the group has passed them.
+    fn unread_with_lost_commit_marker(self) -> RecordSet {
+        let mut records = RecordSet::default();
+        for range in self.unread_ranges(ConsumerRole::Main) {
+            let decided = self.decided(range.partition, range.log);
+            for entry in range.log.scan_from(range.start) {
+                if range.log.is_aborted(&entry) && !decided.is_aborted(&entry) {
+                    let unread = entry.records().filter(|(offset, _)| *offset >= range.start);
+                    records.extend(unread.map(|(_, record)| record.id()));
+                }
+            }
+        }
+        records
     }
 
     /// Returns the records that a Kafka Streams application has skipped, and that its dead-letter topic has.

@@ -22,7 +22,7 @@ pub(crate) struct UnreadRange<'w> {
     pub(crate) partition: PartitionId,
     replica: AuthoritativeReplica,
     pub(crate) log: &'w Log,
-    start: Offset,
+    pub(crate) start: Offset,
     /// The next offset that the partition's owner will process. `None` without an owner, and for a DLQ.
     pub(crate) position: Option<Offset>,
     /// The dead letters past `start` that were redriven out of turn.
