@@ -1,6 +1,7 @@
 //! The builds that the makers of the tools publish, with their pinned checksums.
 //!
-//! Each URL names its version, so a new version needs new URLs and new checksums together.
+//! Each URL names its version, so a new version needs new URLs and new checksums together. The checksums are from
+//! `manifests/` in taiki-e/install-action.
 
 use std::env::consts::{ARCH, OS};
 
@@ -19,60 +20,81 @@ impl ToolArchive<'_> {
     }
 }
 
-/// The checksums are from `manifests/trunk.json` in taiki-e/install-action.
 pub(super) const TRUNK: &[ToolArchive] = &[
     ToolArchive {
         platform: ("linux", "x86_64"),
-        url: "https://github.com/trunk-rs/trunk/releases/download/v0.21.14/trunk-x86_64-unknown-linux-musl.tar.gz",
-        sha256: "a67f4054b249fe9acc5fabc25de1aebf19783aca3ad6ff64bf34d7da44d0ea20",
+        url: "https://github.com/trunk-rs/trunk/releases/download/v0.22.3/trunk-x86_64-unknown-linux-musl.tar.gz",
+        sha256: "8c2ace46d7aac385096fee7e6905047a6b449b7917031f2b91e9a1caf437b827",
     },
     ToolArchive {
         platform: ("linux", "aarch64"),
-        url: "https://github.com/trunk-rs/trunk/releases/download/v0.21.14/trunk-aarch64-unknown-linux-musl.tar.gz",
-        sha256: "e8e2a2bb423ce6702ab9f4f02f8c9ae99d790f0301f7634e986b2dd8706019cc",
+        url: "https://github.com/trunk-rs/trunk/releases/download/v0.22.3/trunk-aarch64-unknown-linux-musl.tar.gz",
+        sha256: "019e6cf750622bdf6c3e56da1d0913ac63cf0a303a532aa46ad9d61c1b9252a0",
     },
     ToolArchive {
         platform: ("macos", "x86_64"),
-        url: "https://github.com/trunk-rs/trunk/releases/download/v0.21.14/trunk-x86_64-apple-darwin.tar.gz",
-        sha256: "f1ba0e3bbe24e0ae219c6d22c33e24e2825c1608dd27c2556e323495110f1a95",
+        url: "https://github.com/trunk-rs/trunk/releases/download/v0.22.3/trunk-x86_64-apple-darwin.tar.gz",
+        sha256: "0865976d89c349a3ee7bb87f4f4310dd86f7f86c106f513ba30718b5346e2576",
     },
     ToolArchive {
         platform: ("macos", "aarch64"),
-        url: "https://github.com/trunk-rs/trunk/releases/download/v0.21.14/trunk-aarch64-apple-darwin.tar.gz",
-        sha256: "764e299dd50d89442a4e96a236349f57961984b701e74d3dbdb39cd1c9f5101e",
+        url: "https://github.com/trunk-rs/trunk/releases/download/v0.22.3/trunk-aarch64-apple-darwin.tar.gz",
+        sha256: "776623d7dc86ee370eac8314d5ff1a09a63386cedd19005f768be20df34330b6",
     },
     ToolArchive {
         platform: ("windows", "x86_64"),
-        url: "https://github.com/trunk-rs/trunk/releases/download/v0.21.14/trunk-x86_64-pc-windows-msvc.zip",
-        sha256: "cd6ac15b9daff0365e5695036791ef2ce3c63f61c014f5a8c532363266e4569c",
+        url: "https://github.com/trunk-rs/trunk/releases/download/v0.22.3/trunk-x86_64-pc-windows-msvc.zip",
+        sha256: "6ad38793f25fc47ca1c7c9722a944b0708a9faaa2207b1e51dc37d31476545ac",
     },
 ];
 
-/// The checksums are from other public projects that pin these archives. At least two of them agree on each.
 pub(super) const WASM_BINDGEN: &[ToolArchive] = &[
     ToolArchive {
         platform: ("linux", "x86_64"),
-        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.128/wasm-bindgen-0.2.128-x86_64-unknown-linux-musl.tar.gz",
-        sha256: "b51f0208fdff83515a787bd8ab9ac5865ed84dabb66d0c709957bb59793c645f",
+        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-x86_64-unknown-linux-musl.tar.gz",
+        sha256: "b541dbefbab6f8aa68dd86bc0f52a3877bd5ef042bc851639616536ead9bc630",
     },
     ToolArchive {
         platform: ("linux", "aarch64"),
-        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.128/wasm-bindgen-0.2.128-aarch64-unknown-linux-musl.tar.gz",
-        sha256: "079731dd1bc7798c1efa4f08fcc45130827cbcc9ff60a0b4c6047d64fc6fd25c",
+        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-aarch64-unknown-linux-gnu.tar.gz",
+        sha256: "3cd5cea0fe583f0eb83a65727bbb5b996c080f97b618855c0635dee43686a7d6",
     },
     ToolArchive {
         platform: ("macos", "x86_64"),
-        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.128/wasm-bindgen-0.2.128-x86_64-apple-darwin.tar.gz",
-        sha256: "59d9af11d0a61b8019898d555de31153c3a50e7f1797e9849fb38589d16add43",
+        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-x86_64-apple-darwin.tar.gz",
+        sha256: "33a0e720fe634227bb59deda081c22b9526007bd706e6af73547c16be77c78ff",
     },
     ToolArchive {
         platform: ("macos", "aarch64"),
-        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.128/wasm-bindgen-0.2.128-aarch64-apple-darwin.tar.gz",
-        sha256: "67ba17f260977725c0b541b516dbb5153538140f079a900329fb6077661b47ab",
+        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-aarch64-apple-darwin.tar.gz",
+        sha256: "b269bd7c7f44fb375227c587962e97dc45a5fdded31947d316ec0920c3ac5bdc",
     },
     ToolArchive {
         platform: ("windows", "x86_64"),
-        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.128/wasm-bindgen-0.2.128-x86_64-pc-windows-msvc.tar.gz",
-        sha256: "8fd8e2165da16b21ee3f5efd19e7f97d8d27cb7832f54edaef4b18e830283ec0",
+        url: "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-x86_64-pc-windows-msvc.tar.gz",
+        sha256: "f3d052c0278859568b04c5e7a23594b8eae7a2f009c7ac5a33299e447ac938b5",
+    },
+];
+
+pub(super) const CARGO_DENY: &[ToolArchive] = &[
+    ToolArchive {
+        platform: ("linux", "x86_64"),
+        url: "https://github.com/EmbarkStudios/cargo-deny/releases/download/0.22.3/cargo-deny-0.22.3-x86_64-unknown-linux-musl.tar.gz",
+        sha256: "f035cdae94653ba549241b4ef9e442b35649e9f7f5c1ee462381571763a9ff8c",
+    },
+    ToolArchive {
+        platform: ("linux", "aarch64"),
+        url: "https://github.com/EmbarkStudios/cargo-deny/releases/download/0.22.3/cargo-deny-0.22.3-aarch64-unknown-linux-musl.tar.gz",
+        sha256: "7058ed596d0c395c793f8b9da2a5f9c1701bcf80988bead0e3774b30fc15b68d",
+    },
+    ToolArchive {
+        platform: ("macos", "aarch64"),
+        url: "https://github.com/EmbarkStudios/cargo-deny/releases/download/0.22.3/cargo-deny-0.22.3-aarch64-apple-darwin.tar.gz",
+        sha256: "be9bf38764d7b87998a27cd1897e507161bd6ac18fca12609cb292b6853ba4c9",
+    },
+    ToolArchive {
+        platform: ("windows", "x86_64"),
+        url: "https://github.com/EmbarkStudios/cargo-deny/releases/download/0.22.3/cargo-deny-0.22.3-x86_64-pc-windows-msvc.tar.gz",
+        sha256: "244ce1116e926a0c16dec32fffcaac92f6580c14768c8609c3be6861291d724c",
     },
 ];

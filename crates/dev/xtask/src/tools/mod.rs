@@ -19,8 +19,10 @@ pub(crate) struct Tool {
     /// The name of its crate, and of its conda package.
     package: &'static str,
     version: &'static str,
-    /// A later release series, such as `0.22.`, that is used if it is already on the PATH.
-    newer_series: Option<&'static str>,
+    /// The release series, such as `0.22.`, of which any version on the PATH is used.
+    series: Option<&'static str>,
+    /// An earlier version that conda-forge has. Where the download fails, it saves the minutes of a build.
+    ready_made: Option<&'static str>,
     /// The makers' own builds of this version. Nothing is downloaded directly on a platform without one.
     archives: &'static [ToolArchive<'static>],
     /// How long the tool takes to compile on two cores, as text for a message. `None` if it is no crate.
@@ -34,8 +36,9 @@ pub(crate) struct Tool {
 pub(crate) const TRUNK: Tool = Tool {
     program: "trunk",
     package: "trunk",
-    version: "0.21.14", // the latest that conda-forge has ready-made
-    newer_series: Some("0.22."),
+    version: "0.22.3",
+    series: Some("0.22."),
+    ready_made: Some("0.21.14"),
     archives: archives::TRUNK,
     build_time: Some("about three minutes"),
     hot_crates: &[],
@@ -46,8 +49,9 @@ pub(crate) const TRUNK: Tool = Tool {
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",
-    version: "0.2.128",
-    newer_series: None,
+    version: "0.2.132",
+    series: None,
+    ready_made: None,
     archives: archives::WASM_BINDGEN,
     build_time: Some("about two minutes"),
     // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
@@ -60,7 +64,8 @@ pub(crate) const WASM_SPLIT: Tool = Tool {
     program: "wasm-split",
     package: "binaryen",
     version: "121",
-    newer_series: None,
+    series: None,
+    ready_made: None,
     archives: &[],
     build_time: None,
     hot_crates: &[],
@@ -72,7 +77,8 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     program: "geckodriver",
     package: "geckodriver",
     version: "0.37.1",
-    newer_series: None,
+    series: None,
+    ready_made: None,
     archives: &[],
     build_time: Some("a few minutes"),
     hot_crates: &[],
@@ -83,7 +89,8 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     program: "cargo-mutants",
     package: "cargo-mutants",
     version: "27.1.0",
-    newer_series: None,
+    series: None,
+    ready_made: None,
     archives: &[],
     build_time: Some("about two minutes"),
     hot_crates: &[],
@@ -93,9 +100,10 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
 pub(crate) const CARGO_DENY: Tool = Tool {
     program: "cargo-deny",
     package: "cargo-deny",
-    version: "0.19.0",
-    newer_series: None,
-    archives: &[],
+    version: "0.22.3",
+    series: None,
+    ready_made: Some("0.19.0"),
+    archives: archives::CARGO_DENY,
     build_time: Some("a few minutes"),
     hot_crates: &[],
     features: "",
@@ -105,7 +113,8 @@ pub(crate) const CARGO_ABOUT: Tool = Tool {
     program: "cargo-about",
     package: "cargo-about",
     version: "0.9.3",
-    newer_series: None,
+    series: None,
+    ready_made: None,
     archives: &[],
     build_time: Some("a few minutes"),
     hot_crates: &["spdx"],
@@ -132,7 +141,7 @@ pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
         }
     }
     for (manager, mut command) in tool.package_managers() {
-        say(&format!("Asking {manager} for a ready-made {program} {version}"));
+        say(&format!("Asking {manager} for a ready-made {program}"));
         match read(&mut command).and_then(|_| tool.installed()) {
             Some(file) => return Ok(file),
             None => println!("{manager} has none, or cannot be reached."),
@@ -170,11 +179,11 @@ impl Tool {
     /// Whether `printed`, the output of `--version`, names this tool in a version that works.
     fn is_named_by(&self, printed: &str) -> bool {
         let mut words = printed.split_whitespace().filter(|word| *word != "version");
-        let is_newer = |version: &str| self.newer_series.is_some_and(|series| version.starts_with(series));
-        words.next() == Some(self.program)
-            && words
-                .next()
-                .is_some_and(|version| version == self.version || is_newer(version))
+        let works = |version: &str| {
+            let is_of_series = self.series.is_some_and(|series| version.starts_with(series));
+            version == self.version || self.ready_made == Some(version) || is_of_series
+        };
+        words.next() == Some(self.program) && words.next().is_some_and(works)
     }
 
     fn installed(&self) -> Option<PathBuf> {
@@ -217,6 +226,7 @@ impl Tool {
                 "conda-forge",
                 "--prefix",
             ]);
+            let version = self.ready_made.unwrap_or(version);
             create.arg(self.root()).arg(format!("{package}={version}"));
             downloads.push((name, create));
         }
@@ -266,7 +276,7 @@ mod tests {
     #[test]
     fn only_known_versions_are_taken() {
         assert!(TRUNK.is_named_by("trunk 0.21.14"));
-        assert!(WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.128 (1a2b3c4d5)"));
+        assert!(WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.132 (1a2b3c4d5)"));
         assert!(TRUNK.is_named_by("trunk 0.22.1"));
         assert!(!TRUNK.is_named_by("trunk 0.21.1"));
         assert!(!TRUNK.is_named_by("trunk 0.23.0"));
@@ -277,7 +287,7 @@ mod tests {
 
     #[test]
     fn each_archive_is_pinned_for_its_version_and_platform() {
-        for tool in [TRUNK, WASM_BINDGEN] {
+        for tool in [TRUNK, WASM_BINDGEN, CARGO_DENY] {
             for ToolArchive { platform, url, sha256 } in tool.archives {
                 let (os, arch) = *platform;
                 let os = if os == "macos" { "darwin" } else { os };
@@ -297,7 +307,7 @@ mod tests {
 
     #[test]
     fn trunk_toml_accepts_the_same_versions() {
-        let range = format!("trunk-version = \">={}, <0.23\"", TRUNK.version);
+        let range = format!("trunk-version = \">={}, <0.23\"", TRUNK.ready_made.unwrap());
         assert!(include_str!("../../../../../Trunk.toml").contains(&range));
     }
 }
