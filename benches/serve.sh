@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures `partitura serve` beside three nodes of Kafka 4.4.0, one after the other. It is no part of CI.
 #
-# Usage: serve.sh [RECORDS]. Needs Java 17, Maven, Python 3, and six free ports from PORT (default 19092).
+# Usage: serve.sh [RECORDS]. Needs Java 25, Maven, Python 3, and six free ports from PORT (default 19092).
 # PARTITURA names the program; without it, this builds the one that `cargo xtask install` installs.
 set -euo pipefail
 shopt -s inherit_errexit

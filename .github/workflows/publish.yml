@@ -39,7 +39,7 @@ jobs:
     env:
       PARTITURA_URL: ${{ needs.settings.outputs.url }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install Rust

@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install Rust
@@ -30,11 +30,11 @@ jobs:
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
       - run: cargo xtask release page
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: partitura-page
           path: target/release-files
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: page
           path: dist
@@ -56,12 +56,12 @@ jobs:
     steps:
       # The page replays the server's journal, so both need the same bytes in their scenarios.
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install Rust
         run: *install-rust
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: page
           path: dist
@@ -71,7 +71,7 @@ jobs:
           mv "target/release-files/$NAME" .
           rm -r dist
           "./$NAME" serve --port 0 --http-port 9192 -- curl --fail --silent --output page.html http://127.0.0.1:9192/
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.name }}
           path: ${{ matrix.name }}
@@ -85,10 +85,10 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: partitura-*
           path: target/release-files
@@ -105,7 +105,7 @@ jobs:
           curl --fail --header "Authorization: Bearer smoke-test" --data crash:b1 http://127.0.0.1:9192/api/actions
           docker logs partitura | grep "bootstrap 127.0.0.1:9092"
       - run: gh release create "$GITHUB_REF_NAME" target/release-files/* --notes-file CHANGELOG.md
-      - uses: docker/setup-buildx-action@v3
+      - uses: docker/setup-buildx-action@v4
       - name: Publish the image
         run: |
           image="ghcr.io/${GITHUB_REPOSITORY,,}"

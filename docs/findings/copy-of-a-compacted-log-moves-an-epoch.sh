@@ -7,7 +7,7 @@
 #
 # Output seen: epoch 0 ends at offset 2 in the original, before and after the cleaner, and at 4 in its copy.
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

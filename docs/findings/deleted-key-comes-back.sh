@@ -8,7 +8,7 @@
 # Seen:  while broker 1 leads: anna filler
 #        while broker 2 leads: anna ben filler
 #
-# Needs Java 17 and Maven. Starts two nodes on three free ports, and takes about a minute.
+# Needs Java 25 and Maven. Starts two nodes on three free ports, and takes about a minute.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -7,7 +7,7 @@
 #
 # Output seen: "acknowledged at offset 1, but the end is 1".
 #
-# Needs Java 17, Maven and Python 3. Starts a cluster of two nodes on three free ports.
+# Needs Java 25, Maven and Python 3. Starts a cluster of two nodes on three free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

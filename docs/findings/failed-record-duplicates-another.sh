@@ -8,7 +8,7 @@
 #
 # Output seen: "acknowledged at offset 2, the log has [first, valid, valid]".
 #
-# Needs Java 17 and Maven. Starts a cluster of one node and a proxy on three free ports.
+# Needs Java 25 and Maven. Starts a cluster of one node and a proxy on three free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

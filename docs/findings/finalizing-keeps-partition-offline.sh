@@ -7,7 +7,7 @@
 #
 # Output seen: "Leader: none", and Isr, Elr and LastKnownElr all empty, while the broker runs and takes a new topic.
 #
-# Needs Java 17, Maven and Python 3. Starts a cluster of two nodes on three free ports.
+# Needs Java 25, Maven and Python 3. Starts a cluster of two nodes on three free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

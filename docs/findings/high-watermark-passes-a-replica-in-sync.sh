@@ -11,7 +11,7 @@
 #
 # Output seen: with metadata in time the high watermark stays at broker 3's end. In both ways it passes that end.
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -10,7 +10,7 @@
 #   first start: fetching message: context deadline exceeded, with 0 errors logged
 #   second start: order
 #
-# Needs Java 17, Maven, Python 3 and Go. Starts a cluster of one node on two free ports.
+# Needs Java 25, Maven, Python 3 and Go. Starts a cluster of one node on two free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

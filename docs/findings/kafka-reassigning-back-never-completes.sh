@@ -10,7 +10,7 @@
 #   after reassigning back: replicas [1, 2], adding [2], removing [2]
 #   after cancelling: no reassignment
 #
-# Needs Java 17, Maven and Python 3. Starts a cluster of two nodes on three free ports.
+# Needs Java 25, Maven and Python 3. Starts a cluster of two nodes on three free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

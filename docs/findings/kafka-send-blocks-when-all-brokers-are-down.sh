@@ -9,7 +9,7 @@
 #   rebootstrap: blocked, and failed with Topic orders not present in metadata after 2000 ms.
 #   none: buffered
 #
-# Needs Java 17, Maven and Python 3. Starts a cluster of one node on two free ports.
+# Needs Java 25, Maven and Python 3. Starts a cluster of one node on two free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -7,7 +7,7 @@
 #
 # Output seen: "replicas [1], ISR [1], ELR [2]" after the removal, and at the end "leader 2 RECOVERED".
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

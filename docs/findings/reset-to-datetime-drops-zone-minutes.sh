@@ -8,7 +8,7 @@
 # Output seen: of three records at 06:15, 06:45 and 07:15 UTC, noon at `+05:30` resets to offset 1, and noon at `+0530`
 # to offset 2.
 #
-# Needs Java 17 and Maven. Starts a cluster of one node on two free ports.
+# Needs Java 25 and Maven. Starts a cluster of one node on two free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

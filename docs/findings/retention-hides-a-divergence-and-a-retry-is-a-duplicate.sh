@@ -8,7 +8,7 @@
 #
 # Output seen: epoch 0 ends at 1 before the deletion, and at 2 after it. The retry gets offset 1, and the log stays empty.
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

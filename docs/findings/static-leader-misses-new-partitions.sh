@@ -8,7 +8,7 @@
 #
 # Output seen: "restarted: 1 of 3 partitions", and "kept running: 4 of 4 partitions".
 #
-# Needs Java 17 and Maven. Starts a cluster of one node on two free ports.
+# Needs Java 25 and Maven. Starts a cluster of one node on two free ports.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -6,7 +6,7 @@
 #
 # Output seen: a retry at once gets "offset 0". A retry after 3 s gets an InvalidTimestampException, and the log has 1 record.
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

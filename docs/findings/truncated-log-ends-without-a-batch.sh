@@ -6,7 +6,7 @@
 #
 # Output seen: the log starts at 0 and ends at 2, and a read from 0 gets 0 bytes.
 #
-# Needs Java 17 and Maven. Calls Kafka's own classes, and starts no cluster.
+# Needs Java 25 and Maven. Calls Kafka's own classes, and starts no cluster.
 set -euo pipefail
 
 folder=$(mktemp -d)

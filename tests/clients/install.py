@@ -12,7 +12,7 @@ ROOT = HERE.parent.parent
 EXAMPLES = ROOT / "examples"
 TARGET = ROOT / "target" / "clients"
 JAVA = ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-PACKAGES = {"javac": "a JDK, version 25", "mvn": "Apache Maven"}
+PACKAGES = {"javac": "a JDK, version 25", "mvn": "Apache Maven 3.10"}
 
 
 def call(*words, folder=ROOT):
@@ -39,7 +39,7 @@ def installed(name, pins, install):
 def compiled(name, project, *more_paths):
     call("javac", "-version")  # Without a JDK, Maven's own message is about JAVA_HOME.
     pom = project / "pom.xml"
-    copy = ["mvn", "-q", "-B", "-f", pom, "dependency:copy-dependencies", "-DincludeScope=runtime"]
+    copy = ["mvn", "-q", "-B", "-f", pom, "validate", "dependency:copy-dependencies", "-DincludeScope=runtime"]
     jars = installed(name, pom, lambda folder: call(*copy, f"-DoutputDirectory={folder}"))
     classes = TARGET / f"{name}-classes"
     shutil.rmtree(classes, ignore_errors=True)

@@ -10,7 +10,7 @@
 #   SIGTERM at 1000 records a second loses [5, 0, 0, 0, 0, 0, 0, 0, 0]
 #   a preferred election at 1000 records a second loses [0, 0, 0, 0, 0, 0, 0, 0, 6]
 #
-# Needs Java 17, Maven and Python 3. Takes about four minutes.
+# Needs Java 25, Maven and Python 3. Takes about four minutes.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -12,7 +12,7 @@
 #   kraft, kill -9 of the leader: 10128, 10888 and 8718 ms
 #   kraft, SIGTERM of the leader: 421 ms
 #
-# Needs Java 17, Maven and Python 3. Takes about six minutes.
+# Needs Java 25, Maven and Python 3. Takes about six minutes.
 set -euo pipefail
 
 folder=$(mktemp -d)

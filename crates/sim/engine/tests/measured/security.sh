@@ -13,7 +13,7 @@
 #   (d) expired client certificate: SslAuthenticationException: Failed to process post-handshake messages
 #   (e) expired broker certificate: SslAuthenticationException: SSL handshake failed
 #
-# Needs Java 17, Maven and Python 3. Takes about a minute.
+# Needs Java 25, Maven and Python 3. Takes about a minute.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -9,7 +9,7 @@
 #   SSL        produce 4790, 4870 and 4800 ms, consume 1070, 1060 and 1070 ms
 # So TLS took 1.3 times as much for writing, and 2.2 times for reading.
 #
-# Needs Linux, Java 17, Maven, Python 3 and 3 GB of disk. Takes about four minutes.
+# Needs Linux, Java 25, Maven, Python 3 and 3 GB of disk. Takes about four minutes.
 set -euo pipefail
 
 folder=$(mktemp -d)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the commands of one-node.json on a real Kafka 4.4.0, and writes what they print into that file.
 
-Needs Java 17, Maven and kcat 1.7.1. Starts a cluster of one node on two free ports. It is not part of the tests.
+Needs Java 25, Maven and kcat 1.7.1. Starts a cluster of one node on two free ports. It is not part of the tests.
 `record.py 3010 3011` runs only the commands with these numbers. KAFKA_LIB may name a folder that has the jars.
 """
 import json

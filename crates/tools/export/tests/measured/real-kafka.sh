@@ -8,7 +8,7 @@
 # Then one broker starts with the environment of a compose file, and create-topics.sh runs against it.
 # It starts no container: the image, its health check and the network of Compose are not tried.
 #
-# Usage: real-kafka.sh PARTITURA. Needs Java 17, Maven, Python 3, and the free ports 9092, 19092 and 19093.
+# Usage: real-kafka.sh PARTITURA. Needs Java 25, Maven, Python 3, and the free ports 9092, 19092 and 19093.
 set -euo pipefail
 
 partitura=$(realpath "$1")
