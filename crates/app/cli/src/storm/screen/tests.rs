@@ -81,6 +81,16 @@ fn assert_matches(case: &str, name: &str) -> Playback {
 }
 
 #[test]
+fn the_lag_is_counted_again_after_a_change_of_isolation() {
+    assert_matches("lag-after-a-change-of-isolation", "lag: picture");
+}
+
+#[test]
+fn a_closing_consumer_brings_no_deleted_commit_back() {
+    assert_matches("deleted-group-with-a-closing-consumer", "lag: deleted commits");
+}
+
+#[test]
 fn expired_dead_letters_leave_the_screen() {
     assert_matches("dead-letters-expire", "headline: warnings of lost records");
 }

@@ -49,6 +49,9 @@ impl<'w> Focus<'w> {
         if let Some(group) = group {
             return group.committed(id);
         }
+        if self.has_coordinator(name) {
+            return None;
+        }
         let owned = self.consumers_of(name).filter_map(|(_, consumer)| {
             let mut owned = consumer.owned();
             owned.find(|owned| owned.partition == id)?.committed

@@ -22,6 +22,8 @@ pub(super) struct GroupReader<'w> {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Backlog {
     version: LogVersion,
+    /// Whether aborted records were left out. A redeployment can change that.
+    skips_aborted: bool,
     /// The number of the consumer that has a position, or that holds removed records.
     pub(super) consumer: Option<u8>,
     pub(super) next: Offset,
@@ -147,7 +149,7 @@ impl<'w> GroupReader<'w> {
 
         let has_moved_on = |earlier: &&Backlog| {
             let is_in_order = [log.start(), earlier.next, next, earlier.stable_end, stable_end].is_sorted();
-            earlier.version == version && is_in_order
+            earlier.version == version && earlier.skips_aborted == self.skips_aborted && is_in_order
         };
         let stable = match earlier.filter(has_moved_on) {
             Some(earlier) => {
@@ -169,6 +171,7 @@ impl<'w> GroupReader<'w> {
         let only_fetched = holder.map_or(0, |number| self.only_fetched(number, id, log));
         Backlog {
             version,
+            skips_aborted: self.skips_aborted,
             consumer: if only_fetched > 0 { holder } else { consumer },
             next,
             stable_end,

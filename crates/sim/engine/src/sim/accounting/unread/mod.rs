@@ -190,16 +190,18 @@ impl World {
             .collect()
     }
 
+    /// Whether a live broker coordinates groups of this name. If it does not know the group, the group has no commits.
+    pub(crate) fn has_coordinator(&self, name: &str) -> bool {
+        let mut brokers = self.brokers();
+        brokers.any(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name))
+    }
+
     /// Returns a group's committed offset. While no broker coordinates the group, it is read from `__consumer_offsets`.
     pub(crate) fn last_commit(&self, name: &str, id: PartitionId) -> Option<OffsetAndMetadata> {
         if let Some((_, group)) = self.group_named(name) {
             return group.offset_and_metadata(id);
         }
-        // A live coordinator that does not know the group has no commit of it.
-        if self
-            .brokers()
-            .any(|broker| self.is_alive(broker.id().into()) && broker.coordinates(name))
-        {
+        if self.has_coordinator(name) {
             return None;
         }
 
