@@ -7,6 +7,7 @@ use crate::{CheckContext, PartitionHistory, Waiver};
 use partitura_engine::apps::application::StreamOperation;
 use partitura_engine::base::{KeyId, PartitionId, TopicIndex};
 use partitura_engine::log::LogEntry;
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 
 /// The subject and sequence number that identify a record. An input record and its result have the same ones, once the
@@ -20,10 +21,21 @@ pub(super) fn is_promised(focus: Focus) -> bool {
     application.has_transactions() && !application.stream.is_stateful()
 }
 
-/// Whether the application receives the records of this batch. An aborted batch only reaches a `read_uncommitted`
-/// group, and never its retry consumers.
+/// Whether the application must receive the records of this batch: each of its deployments so far would.
 pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
-    let reads_all = !focus.group().reads_committed() && history.topic() == focus.topic().name;
+    let mut deployed = focus.group_so_far();
+    deployed.all(|group| receives(group, entry, history, focus))
+}
+
+/// Whether any deployment of the application so far would receive the records of this batch.
+pub(crate) fn may_be_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
+    let mut deployed = focus.group_so_far();
+    deployed.any(|group| receives(group, entry, history, focus))
+}
+
+/// An aborted batch only reaches a `read_uncommitted` group, and never its retry consumers.
+fn receives(group: &GroupSetup, entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
+    let reads_all = !group.reads_committed() && history.topic() == focus.topic().name;
     reads_all || !history.removal().is_aborted(entry)
 }
 

@@ -1,6 +1,6 @@
 //! An application with exactly-once commits each result once.
 
-use super::exactly_once::{RecordId, is_input, results_in, waiver};
+use super::exactly_once::{RecordId, may_be_input, results_in, waiver};
 use crate::{CheckContext, GroupInvariant, InvariantError, Waiver};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{Offset, PartitionId, TopicIndex};
@@ -94,7 +94,7 @@ impl Rule {
             let history = context.history.partition(*id);
             history.is_some_and(|own| {
                 own.committed_at(*offset)
-                    .is_some_and(|entry| is_input(entry, own, focus))
+                    .is_some_and(|entry| may_be_input(entry, own, focus))
             })
         };
         // Each repeated redrive delivers the record once more.

@@ -100,7 +100,8 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
 /// originals are committed, so they may never get a result.
 fn deleted_after_failure(focus: Focus, history: &History) -> BTreeSet<RecordId> {
     let mut deleted = BTreeSet::new();
-    for role in focus.group().side_roles() {
+    // A redeployment can have given up a retry topic since.
+    for role in BTreeSet::from_iter(focus.group_so_far().flat_map(GroupSetup::side_roles)) {
         for (_, partition) in history.topic(&focus.topic_for(role)) {
             let end = partition.deleted_before();
             let records = partition
