@@ -42,6 +42,22 @@ fn sent_keys(world: &World) -> BTreeMap<String, u64> {
 }
 
 #[test]
+fn a_key_that_is_named_like_a_salted_one_has_its_own_total() {
+    let play = |other: &str| {
+        let keys = format!("own.keys=book,{other} key=salt:2:book partitions=1 rate=50");
+        let mut world = TestSetup::new(2, "orders").set(&keys).play(5 * SECOND);
+        drain(&mut world, 20 * SECOND);
+        world
+    };
+    let alike = play("book#1");
+    assert_eq!(totals(&alike), totals(&play("book-1")));
+    for [sent, processed, aggregate] in totals(&alike) {
+        assert!(sent > 50);
+        assert_eq!((processed, aggregate), (sent, sent));
+    }
+}
+
+#[test]
 fn a_salted_subject_is_spread_over_partitions_and_its_total_is_complete() {
     let mut world = one_hot_ad(7).set("key=salt:4:ad-1 partitions=8").play(5 * SECOND);
     drain(&mut world, 20 * SECOND);

@@ -6,6 +6,7 @@
 //! from other metrics, so that a check can compare their sum with the sent records.
 
 use crate::base::{KeyId, NodeId, grown};
+use std::collections::BTreeMap;
 
 /// The number of records with one key that one consumer has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,26 +19,24 @@ pub struct PartialCount {
     pub count: u64,
 }
 
-/// The numbers of processed records, by consumer and key.
+/// The numbers of processed records, by subject, consumer and key. Two subjects can have the same key: with a salt on
+/// `book`, both `book` and a subject that is called `book#1` have the key `book#1`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Partials {
-    /// The counts, indexed by consumer number, then by the key's index in the dictionary.
-    counts: Vec<Vec<u32>>,
-    /// For each key, whether it is in the `keys` of a subject.
-    listed: Vec<bool>,
     /// The parts of each subject's total, by the subject's index in the dictionary.
     subjects: Vec<Sum>,
+    counts: BTreeMap<(KeyId, u8, KeyId), u32>,
 }
 
 /// The partial counts that make up the total of one subject, whose records may be spread over several keys.
 #[derive(Debug, Clone, Default)]
 struct Sum {
-    /// Keys of the subject that have a count.
-    keys: Vec<KeyId>,
     /// The number of partial counts that make up the sum. Partial counts of zero are left out.
     partials: u32,
     /// Records counted under the subject itself, before a rule spread it over several keys.
     before: u64,
+    /// Whether a consumer has counted a record under the subject itself since then.
+    has_own_key: bool,
 }
 
 impl Partials {
@@ -58,22 +57,17 @@ impl Partials {
     /// Counts a processed record under its key, or under its subject if it has no key. A salt spreads a subject over
     /// several keys, so its total is a sum of partial counts, one for each consumer and key.
     pub(super) fn add(&mut self, consumer: NodeId, key: Option<KeyId>, subject: KeyId) {
-        let NodeId::Consumer(number) = consumer else { return };
-        let consumer = usize::from(number);
+        let NodeId::Consumer(consumer) = consumer else { return };
         let key = key.unwrap_or(subject);
-        // `grown` returns the element at an index, and extends the vector if it is too short.
-        let count = grown(grown(&mut self.counts, consumer), key.index());
+        let count = self.counts.entry((subject, consumer, key)).or_default();
         *count += 1;
         // The consumer's first record with this key begins another partial count of the subject's total.
         if *count == 1 {
             let sum = grown(&mut self.subjects, subject.index());
-            let is_new_key = !std::mem::replace(grown(&mut self.listed, key.index()), true);
-            if is_new_key {
-                sum.keys.push(key);
-            }
             // A record from before the salt still has the subject as its key. If the subject had such records `before`
             // counting by key began, that partial count exists already.
-            let continues_count = is_new_key && key == subject && sum.before > 0;
+            let continues_count = key == subject && !sum.has_own_key && sum.before > 0;
+            sum.has_own_key |= key == subject;
             if !continues_count {
                 sum.partials += 1;
             }
@@ -85,26 +79,19 @@ impl Partials {
         let Some(sum) = self.subjects.get(subject.index()) else {
             return (0, 0);
         };
-        let of_key = |key: &KeyId| {
-            let counts = self.counts.iter().filter_map(|counts| counts.get(key.index()));
-            counts.map(|count| u64::from(*count)).sum::<u64>()
-        };
-        (sum.before + sum.keys.iter().map(of_key).sum::<u64>(), sum.partials)
+        let counted: u64 = self.counts(subject).map(|partial| partial.count).sum();
+        (sum.before + counted, sum.partials)
     }
 
-    /// Returns the non-zero partial counts of a subject, ordered by consumer. Records from before counting by key began
-    /// are not included.
+    /// Returns the non-zero partial counts of a subject, ordered by consumer and key. Records from before counting by key
+    /// began are not included.
     pub(super) fn counts(&self, subject: KeyId) -> impl Iterator<Item = PartialCount> {
-        let keys = self.subjects.get(subject.index()).map_or(&[][..], |sum| &sum.keys);
-        (0..=u8::MAX).zip(&self.counts).flat_map(move |(consumer, counts)| {
-            keys.iter().filter_map(move |key| {
-                let count = counts.get(key.index()).copied().filter(|count| *count > 0)?.into();
-                Some(PartialCount {
-                    consumer,
-                    key: *key,
-                    count,
-                })
-            })
+        let from_first = self.counts.range((subject, 0, KeyId::FIRST)..);
+        let of_subject = from_first.take_while(move |((other, ..), _)| *other == subject);
+        of_subject.map(|(&(_, consumer, key), &count)| PartialCount {
+            consumer,
+            key,
+            count: count.into(),
         })
     }
 
@@ -136,6 +123,6 @@ mod tests {
             .counts(ad)
             .map(|one| (one.consumer, one.key, one.count))
             .collect();
-        assert_eq!(counts, [(1, salted, 2), (2, other, 1), (2, ad, 1)]);
+        assert_eq!(counts, [(1, salted, 2), (2, ad, 1), (2, other, 1)]);
     }
 }

@@ -10,6 +10,7 @@ use crate::base::{
 use crate::local_call::Destination;
 use crate::log::Record;
 use crate::wire::Api;
+use std::collections::BTreeMap;
 
 /// Sums over a group's work on a topic, including its retry topics.
 #[derive(Debug, Clone, Default)]
@@ -62,8 +63,8 @@ pub struct Reads {
     pub(super) merge: Option<Box<Merge>>,
     /// Partial counts, once a rule has spread a subject over several keys.
     pub(super) partials: Option<Box<Partials>>,
-    /// The highest processed sequence number of each key, by its index in the dictionary. Kept along with `partials`.
-    pub(super) highest_by_key: Vec<u32>,
+    /// The highest processed sequence number of each subject under each of its keys. Kept along with `partials`.
+    pub(super) highest_by_key: BTreeMap<(KeyId, KeyId), u32>,
 }
 
 /// Sums over the processed records of a partition.
@@ -185,7 +186,10 @@ impl Reads {
         if self.partials.is_none() {
             let before = self.subjects.iter().map(|subject| subject.processed);
             self.partials = Some(Box::new(Partials::beginning(before)));
-            self.highest_by_key = self.subjects.iter().map(|subject| subject.highest).collect();
+            let ids = (0..).map_while(KeyId::from_index);
+            for (subject, id) in self.subjects.iter().zip(ids).filter(|(subject, _)| subject.highest > 0) {
+                self.highest_by_key.insert((id, id), subject.highest);
+            }
         }
     }
 
@@ -195,7 +199,8 @@ impl Reads {
         let Some(partials) = &mut self.partials else { return };
         partials.add(consumer, record.key, record.subject);
 
-        let highest = grown(&mut self.highest_by_key, record.key.unwrap_or(record.subject).index());
+        let key = record.key.unwrap_or(record.subject);
+        let highest = self.highest_by_key.entry((record.subject, key)).or_default();
         if record.sequence < *highest {
             // It is out of order even within its key, and `add_processed` has counted that.
             return;
