@@ -92,7 +92,7 @@ fn a_row_of_fixes_is_checked_against_its_own_run() {
     let mut run = Run::open(session.playback.run().plan().clone()).unwrap();
     run.advance_to(session.now(), || true);
     let problem = super::fixes::check_trend(run, &FixTrend::Drains).unwrap_err();
-    assert!(problem.starts_with("says “drains”, but the lag"), "{problem}");
+    assert!(problem.starts_with("says “shrinks”, but the lag"), "{problem}");
 }
 
 #[test]
@@ -456,6 +456,7 @@ fn sessions_that_once_failed_pass() {
         478,        // One producer waits, while another writes to the same partition.
         2_034,      // A new run keeps a backoff that its policy does not use.
         741,        // A consumer works through fetched records that compaction has removed.
+        45_001_239, // Records without a key stick to a partition that had a backlog.
     ];
     for seed in seeds {
         assert_eq!(play(seed).err(), None, "seed {seed}");

@@ -1,19 +1,22 @@
-//! Where a fix leads the lag. The trend of each partition is that of [`PartitionProgress`], as in the picture.
+//! Where a fix leads the lag: how each consumer's backlog changes in the next five minutes.
+//!
+//! Most runs need not be played that long. A trend of [`PartitionProgress`] lasts if the consumer's load explains it.
 
 use crate::Run;
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::observe::{ConsumerView, LagTrend, OwnedView, PartitionProgress, PartitionView};
 use partitura_engine::sim::Focus;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The time between two readings of the trend. It counts once two in a row agree.
+/// The time between two readings of the trend. An explained one counts once two in a row agree.
 const READ_EVERY_US: Micros = 4 * SECOND;
-/// The most readings. A load close to a consumer's capacity needs minutes to stand out from chance.
-const MAX_READINGS: u32 = 45;
-/// The longest wait for the clients to find new partitions: the default `metadata.max.age.ms`.
-const MAX_STALE_US: Micros = 300 * SECOND;
-/// From this load on, in thousandths of a consumer's capacity, the lack of a backlog may be chance.
+/// The time over which a backlog is followed. It is also the longest wait for the clients to find new partitions,
+/// because it is the default `metadata.max.age.ms`.
+const FOLLOWED_US: Micros = 300 * SECOND;
+/// A consumer's capacity, and the load from which on the lack of a backlog may be chance.
+const FULL_PERMILLE: u32 = 1_000;
 const CLOSE_PERMILLE: u32 = 900;
 
 /// Where the lag goes after a fix, whatever backlog the fix has begun with.
@@ -39,54 +42,40 @@ impl FixTrend {
     }
 
     fn find(mut run: Run) -> Self {
-        for _ in 0..MAX_STALE_US / READ_EVERY_US {
+        for _ in 0..FOLLOWED_US / READ_EVERY_US {
             if !has_unknown_partitions(run.focus()) {
                 break;
             }
             run.advance_to(run.now() + READ_EVERY_US, || true);
         }
 
-        let mut readings = Vec::new();
+        let mut readings = vec![run.focus().progress()];
         let mut earlier = None;
-        for _ in 0..MAX_READINGS {
-            let progress = run.focus().progress();
-            let trend = Self::read(&progress);
-            let is_clear = trend.is_clear(run.focus());
-            if is_clear && earlier.as_ref() == Some(&trend) {
+        for _ in 0..FOLLOWED_US / READ_EVERY_US {
+            let explained = is_explained(run.focus()).then(|| Self::read(&run.focus().progress()));
+            if let Some(trend) = earlier.filter(|trend| explained.as_ref() == Some(trend)) {
                 return trend;
             }
-            earlier = is_clear.then_some(trend);
-            readings.push(progress);
+            earlier = explained;
             run.advance_to(run.now() + READ_EVERY_US, || true);
+            readings.push(run.focus().progress());
         }
 
-        // A lag can grow in bursts, between which it stays. That counts if it has gained over the later readings.
-        let later = &readings[readings.len() / 3..];
         let mut all = run.focus().progress();
-        for (index, now) in all.iter_mut().enumerate() {
-            let mut past = later.iter().filter_map(|reading| reading.get(index)).peekable();
-            let has_gained = past.peek().is_some_and(|first| now.waiting > first.waiting);
-            // If nothing is processed, no gain is by chance.
-            let is_no_chance = now.rates.is_stalled || past.any(|one| one.rates.trend == Some(LagTrend::Grows));
-            if now.rates.trend.is_some() && has_gained && is_no_chance {
-                now.rates.trend = Some(LagTrend::Grows);
-            }
+        for one in &mut all {
+            one.rates.trend = lasting_trend(one, &readings);
         }
         Self::read(&all)
     }
 
     fn read(all: &[PartitionProgress]) -> Self {
         let with = |trend| all.iter().filter(move |one| one.rates.trend == Some(trend));
-        // A consumer works on one partition while its others wait, so it is the consumer that has a trend.
-        let have_one_owner = |a: &PartitionProgress, b: &PartitionProgress| a.owner.is_some() && a.owner == b.owner;
         let is_busiest = |one: &&PartitionProgress| {
-            let of_owner = all.iter().filter(|other| have_one_owner(one, other));
+            let of_owner = all.iter().filter(|other| is_read_with(one, other));
             let busiest = of_owner.max_by(|a, b| a.rates.in_per_s.total_cmp(&b.rates.in_per_s));
             busiest.is_none_or(|busiest| busiest.partition == one.partition)
         };
-        let shares_trend = |one: &PartitionProgress, trend| {
-            with(trend).any(|other| other.partition == one.partition || have_one_owner(one, other))
-        };
+        let shares_trend = |one: &PartitionProgress, trend| with(trend).any(|other| is_read_with(one, other));
 
         let growing = all.iter().filter(|one| shares_trend(one, LagTrend::Grows));
         let growing = Vec::from_iter(growing.filter(is_busiest).map(|one| one.partition));
@@ -101,39 +90,72 @@ impl FixTrend {
         }
     }
 
-    /// Whether playing on is unlikely to change this trend of `focus`.
-    fn is_clear(&self, focus: Focus) -> bool {
-        let view = focus.view();
-        let is_redeploying = focus.desired_setup(focus.group).groups[focus.group] != *focus.group();
-        if is_redeploying || is_held_up(&view.partitions) {
-            return false;
-        }
-        let growing = match self {
-            Self::Grows(partitions) => &partitions[..],
-            // A trend stays for as long as it does not stand out from chance.
-            Self::Stays => return false,
-            Self::Drains | Self::KeepsUp => &[],
-        };
-        // A slow growth takes long to show.
-        let may_grow = |consumer: &&ConsumerView| {
-            let trend_of = |owned: &OwnedView| view.partitions.get(usize::from(owned.partition))?.progress.rates.trend;
-            let trends = Vec::from_iter(consumer.owned.iter().filter_map(trend_of));
-            let stays = trends.contains(&LagTrend::Stays) && !trends.contains(&LagTrend::Drains);
-            stays || consumer.heat_permille.is_some_and(|load| load >= CLOSE_PERMILLE)
-        };
-        let is_named = |consumer: &ConsumerView| consumer.owned.iter().any(|owned| growing.contains(&owned.partition));
-        view.consumers.iter().filter(may_grow).all(is_named)
-    }
-
     /// The trend in one word, without its partitions.
     pub fn word(&self) -> &'static str {
         match self {
             Self::Grows(_) => "grows",
             Self::Stays => "stays",
-            Self::Drains => "drains",
+            Self::Drains => "shrinks",
             Self::KeepsUp => "",
         }
     }
+}
+
+/// Whether two partitions are the same, or have the same consumer. That works on one partition while its others wait, so
+/// it is the consumer that has a trend.
+fn is_read_with(one: &PartitionProgress, other: &PartitionProgress) -> bool {
+    one.partition == other.partition || (one.owner.is_some() && one.owner == other.owner)
+}
+
+/// Whether each consumer's load explains its trend: the lag of an overloaded one grows, and that of the others goes away.
+fn is_explained(focus: Focus) -> bool {
+    let view = focus.view();
+    let is_redeploying = focus.desired_setup(focus.group).groups[focus.group] != *focus.group();
+    if is_redeploying || is_held_up(&view.partitions) {
+        return false;
+    }
+    let total_load: u32 = view.consumers.iter().filter_map(|one| one.heat_permille).sum();
+    let load_of = |consumer: &ConsumerView| match focus.key_rule() {
+        // Records without a key stick to one partition after the other. In the long run each gets the same share.
+        KeyRule::None => total_load * consumer.owned.len() as u32 / view.partitions.len() as u32,
+        _ => consumer.heat_permille.unwrap_or(0),
+    };
+    view.consumers.iter().all(|consumer| {
+        let trend_of = |owned: &OwnedView| view.partitions.get(usize::from(owned.partition))?.progress.rates.trend;
+        let trends = Vec::from_iter(consumer.owned.iter().filter_map(trend_of));
+        if trends.contains(&LagTrend::Grows) {
+            load_of(consumer) > FULL_PERMILLE
+        } else {
+            load_of(consumer) < CLOSE_PERMILLE && (trends.is_empty() || trends.contains(&LagTrend::Drains))
+        }
+    })
+}
+
+/// Returns the trend of the consumer of `one` from the first of the `readings` to the last.
+fn lasting_trend(one: &PartitionProgress, readings: &[Vec<PartitionProgress>]) -> Option<LagTrend> {
+    let together = readings.last()?.iter().filter(|other| is_read_with(one, other));
+    let together = Vec::from_iter(together.map(|other| usize::from(other.partition)));
+    let sum = |reading: &[PartitionProgress], value: fn(&PartitionProgress) -> u64| -> u64 {
+        together.iter().filter_map(|index| reading.get(*index)).map(value).sum()
+    };
+
+    // A backlog that comes and goes leads nowhere.
+    let is_gone = |reading: &Vec<PartitionProgress>| sum(reading, |one| one.rates.trend.is_some().into()) == 0;
+    if readings[readings.len() / 2..].iter().any(is_gone) {
+        return None;
+    }
+    let (first, last) = (readings.first()?, readings.last()?);
+    let change = |value| sum(last, value) as f64 - sum(first, value) as f64;
+    let gained = change(|one| one.waiting);
+    let finished = change(|one| one.next.map_or(0, |next| next.0));
+    // At a load that equals the capacity, a lag wanders by about the root of the records that pass.
+    Some(if gained.abs() <= 3.0 * finished.max(0.0).sqrt() {
+        LagTrend::Stays
+    } else if gained > 0.0 {
+        LagTrend::Grows
+    } else {
+        LagTrend::Drains
+    })
 }
 
 /// Whether the producers or the consumers may not have found all partitions yet.

@@ -60,7 +60,7 @@ fn a_row_plays_to_its_own_figures_and_stops_there() {
 
 fn assert_verdicts_at(seconds: u64) {
     let table = table_at(HOT_KEY, seconds);
-    let mut expected = ["drains"; Fix::ALL.len()];
+    let mut expected = ["shrinks"; Fix::ALL.len()];
     expected[..3].copy_from_slice(&["grows in P2", "grows in P2", "grows in P5"]);
     assert_eq!(Fix::ALL.map(|fix| trend_of(&table, fix)), expected, "at {seconds} s");
 }
@@ -93,7 +93,10 @@ fn a_lag_that_nobody_reads_grows_although_it_comes_in_rare_jumps() {
                 @32.6=crash:b2;@47.6=stop:c1;@48.6=send.limit:anna:75;@60.6=consumers:8;@60.8=send:pill:poison%20pill;\
                 @60.8=poison:key:pill;@60.8=send:dan:your%20record;@61=own.keys:bella,carla,dan,eva,fred;\
                 @61=own.weights:3,3,3,3,3;@61=keys:weights;@61=rate:15;@61=send.limit:;revision=1";
-    assert_eq!(table_at(link, 76).outcomes[0].trend.word(), "grows");
+    let table = table_at(link, 76);
+    for fix in [Fix::Nothing, Fix::MorePartitions] {
+        assert!(trend_of(&table, fix).starts_with("grows"), "{table:?}");
+    }
 }
 
 #[test]
