@@ -1,7 +1,8 @@
 //! Keeps one entry of a tab in step with the storage.
 //!
-//! The stored text is `{"version": N, "turn": N, "data": …}`. Each write raises `turn` by one. A browser has no lock
-//! across tabs, so two of them can write the same turn. The one that was overwritten notices that, and merges.
+//! The stored text is `{"version": N, "turn": N, "data": …}`. Each write raises `turn` by one. Web Locks are
+//! asynchronous, but a change must be written before the tab closes. So there is no lock, and two tabs can write the same
+//! turn. The one that was overwritten notices that, and merges.
 
 use crate::json::{merge, readable_part};
 use crate::{Format, Importance, Storage, upgrade};
@@ -24,6 +25,8 @@ pub(crate) struct Slot {
     replaced: Vec<StoredValue>,
     /// The texts that the next write must clear away.
     leftovers: Vec<Leftover>,
+    /// Whether the storage may have keys of release 0.1.0: from opening it until a search finds none.
+    may_have_unversioned: bool,
     /// Whether a later release has written the entry. This one must not replace it.
     pub(crate) is_newer: bool,
     /// Whether a text had to be set aside since the user was last told so.
@@ -53,6 +56,7 @@ impl Slot {
             stored: StoredValue::default(),
             replaced: Vec::new(),
             leftovers: Vec::new(),
+            may_have_unversioned: true,
             is_newer: false,
             has_set_aside: false,
         }
@@ -78,11 +82,14 @@ impl Slot {
         if self.is_newer {
             return;
         }
-        for key in storage.keys() {
-            if upgrade::is_unversioned_key(self.format.name, &key)
-                && let Some(text) = storage.get(&key)
-            {
-                self.take_unversioned(key, text);
+        if self.may_have_unversioned {
+            let mut keys = storage.keys();
+            keys.retain(|key| upgrade::is_unversioned_key(self.format.name, key));
+            self.may_have_unversioned = !keys.is_empty();
+            for key in keys {
+                if let Some(text) = storage.get(&key) {
+                    self.take_unversioned(key, text);
+                }
             }
         }
         if !self.is_saved() || !self.leftovers.is_empty() {
@@ -146,7 +153,7 @@ impl Slot {
         self.replaced.clear();
     }
 
-    /// Adds what release 0.1.0 has stored. One of its tabs may still be open, so that can appear at any time.
+    /// Adds what release 0.1.0 has stored.
     fn take_unversioned(&mut self, key: String, text: String) {
         if self
             .leftovers

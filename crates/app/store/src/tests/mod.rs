@@ -231,14 +231,13 @@ fn an_upgrade_needs_no_space_for_two_copies_and_loses_nothing_if_it_fails() {
 }
 
 #[test]
-fn an_open_tab_of_the_first_release_adds_to_the_store_and_replaces_nothing() {
+fn the_next_visit_adds_what_a_tab_of_the_first_release_has_written_and_replaces_nothing() {
     let browser = Browser::with(&[("partitura.done", "a"), ("partitura.on-call", r#"{"recognised":5}"#)]);
     let mut tab = browser.tab();
     finish(&mut tab, "b");
     browser.set("partitura.done", "c");
     let conflict = r#"{"recognised":1}"#;
     browser.set("partitura.on-call", conflict);
-    tab.sync();
     assert_eq!(finished(&browser.tab()), "abc");
     assert!(!browser.tab().read::<OnCallMemory>().is_beginner());
     assert_eq!(browser.set_aside(), [conflict]);
