@@ -37,40 +37,34 @@ struct Originals(WeakMap);
 
 impl Originals {
     fn follow(&self, records: &[MutationRecord], observer: &MutationObserver) {
-        // The elements that have gained a translation, and those that have lost one.
-        let translated = Set::new(&JsValue::UNDEFINED);
-        let reverted = Set::new(&JsValue::UNDEFINED);
-        for record in records {
-            let Some(target) = record.target() else { continue };
-            if nodes(&record.added_nodes()).iter().any(is_translation) {
-                translated.add(&target);
-            }
-            if nodes(&record.removed_nodes()).iter().any(is_translation) {
-                reverted.add(&target);
-            }
-            // Yew has written a new text, which the old one must not replace.
-            if is_text(&target) {
-                self.0.delete(key(&target));
-            }
-        }
+        self.forget_rewritten(records);
+        self.remove_all_copies(records);
 
-        for record in records {
-            if let Some(target) = record.target().filter(|target| reverted.has(target)) {
-                self.remove_copies(&target, record);
-            }
-        }
-
+        let translated = targets_with_translation(records, MutationRecord::added_nodes);
         // Backwards, so that the next sibling of each removed node is in place again.
         for record in records.iter().rev() {
             let Some(target) = record.target() else { continue };
             if translated.has(&target) {
                 self.put_back(&target, record, observer);
-            } else if target.parent_element().is_some_and(|parent| is_translation(&parent)) || is_translation(&target) {
-                // The browser fills its own elements.
-            } else if is_text(&target) {
-                self.restore(&target.parent_node().unwrap_or(target));
-            } else {
-                self.restore(&target);
+            } else if let Some(element) = changed_by_yew(target) {
+                self.restore(&element);
+            }
+        }
+    }
+
+    /// Forgets the old text of each node that Yew has given a new one.
+    fn forget_rewritten(&self, records: &[MutationRecord]) {
+        for text in records.iter().filter_map(MutationRecord::target).filter(is_text) {
+            self.0.delete(key(&text));
+        }
+    }
+
+    /// Removes the copies from each element that has lost a translation.
+    fn remove_all_copies(&self, records: &[MutationRecord]) {
+        let reverted = targets_with_translation(records, MutationRecord::removed_nodes);
+        for record in records {
+            if let Some(target) = record.target().filter(|target| reverted.has(target)) {
+                self.remove_copies(&target, record);
             }
         }
     }
@@ -117,6 +111,31 @@ impl Originals {
                 self.0.delete(key(&child));
             }
         }
+    }
+}
+
+/// Returns the targets of the records that have a translation among their added nodes, or their removed ones.
+fn targets_with_translation(records: &[MutationRecord], changed: fn(&MutationRecord) -> NodeList) -> Set {
+    let targets = Set::new(&JsValue::UNDEFINED);
+    for record in records {
+        if let Some(target) = record.target()
+            && nodes(&changed(record)).iter().any(is_translation)
+        {
+            targets.add(&target);
+        }
+    }
+    targets
+}
+
+/// Returns the element whose content a mutation of `target` has changed. `None` if the browser has filled a translation.
+fn changed_by_yew(target: Node) -> Option<Node> {
+    let parent = target.parent_node();
+    if is_translation(&target) || parent.as_ref().is_some_and(is_translation) {
+        None
+    } else if is_text(&target) {
+        parent
+    } else {
+        Some(target)
     }
 }
 

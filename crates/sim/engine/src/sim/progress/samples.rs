@@ -25,6 +25,25 @@ pub(super) struct Sampled {
     pub(super) history: LagHistory,
 }
 
+/// What has come and gone in a partition since the last sample.
+struct PartitionFlow {
+    id: PartitionId,
+    consumer: Option<u8>,
+    flow: Flow,
+}
+
+impl PartitionFlow {
+    /// Sums this flow and those of the same consumer's other partitions. A consumer works through the polled records of
+    /// one partition while its others wait, so only that sum is steady.
+    fn of_consumer(&self, all: &[Self]) -> Flow {
+        if self.consumer.is_none() {
+            return self.flow;
+        }
+        let owned = all.iter().filter(|other| other.consumer == self.consumer);
+        owned.map(|other| other.flow).sum()
+    }
+}
+
 impl ProgressSamples {
     pub(super) fn of(&self, group: GroupIndex, id: PartitionId) -> Option<&Sampled> {
         self.of_groups.get(&(group, id))
@@ -55,26 +74,15 @@ impl ProgressSamples {
         }
 
         let tolerance = Tolerance::of(first);
-        for &(id, consumer, own) in &flows {
-            // A consumer works through the polled records of one partition while its others wait, so only their sum is
-            // steady.
-            let of_consumer = flows
-                .iter()
-                .filter(|other| other.0 == id || consumer.is_some() && other.1 == consumer);
-            let total = of_consumer.map(|(.., flow)| *flow).sum();
-            if let Some(Sampled { backlog, history }) = self.of_groups.get_mut(&(group, id)) {
-                history.add(own, total, backlog.waiting(), &tolerance);
+        for own in &flows {
+            if let Some(Sampled { backlog, history }) = self.of_groups.get_mut(&(group, own.id)) {
+                history.add(own.flow, own.of_consumer(&flows), backlog.waiting(), &tolerance);
             }
         }
     }
 
-    /// Measures a backlog. Returns its partition, its consumer, and what has come and gone since the last sample.
-    fn sample_partition(
-        &mut self,
-        focus: Focus,
-        reader: &GroupReader,
-        id: PartitionId,
-    ) -> Option<(PartitionId, Option<u8>, Flow)> {
+    /// Measures a backlog. It has no flow without a log, or if its consumer is new.
+    fn sample_partition(&mut self, focus: Focus, reader: &GroupReader, id: PartitionId) -> Option<PartitionFlow> {
         let key = (focus.group, id);
         let Some(readable) = focus.world().readable(id) else {
             self.of_groups.remove(&key);
@@ -94,7 +102,11 @@ impl ProgressSamples {
             return None;
         }
         let (arrived, finished) = reader.change(readable, &earlier, &backlog);
-        Some((id, backlog.consumer, Flow::new(arrived, finished)))
+        Some(PartitionFlow {
+            id,
+            consumer: backlog.consumer,
+            flow: Flow::new(arrived, finished),
+        })
     }
 
     fn sample_share_groups(&mut self, topic: Focus) {

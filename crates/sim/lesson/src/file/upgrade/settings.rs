@@ -128,18 +128,22 @@ impl<'a> EditFinder<'a> {
         }
     }
 
-    /// Reads the topics and the groups of the file. The reader reports their mistakes later.
+    /// Returns a setup with only the file's topics and groups, and the topics that each group reads.
     fn setup_with_groups(&self, root: &Node<'a>) -> Setup {
         let mut setup = Setup::new(0, "events");
         let Some(fields) = root.value.get_ref().as_table() else {
             return setup;
         };
+        // The file is read again after the upgrade, and its mistakes are reported then.
+        let mut ignored_doubts = UncertainSettings::default();
+        let mut ignored_errors = ErrorCollector::default();
         let mut root = Table::root(self.source, "a scenario", fields);
-        let (doubts, errors) = (&mut UncertainSettings::default(), &mut ErrorCollector::default());
-        let mut values = read_setup(&mut root, &mut setup, doubts, errors);
-        // A group in front of `late.ms` is a mistake for the reader, which then applies no further settings.
-        values.retain(|value| value.name().ends_with(Setting::GROUP_TOPICS.name));
-        settings::apply(&values, &mut setup, doubts, errors);
+        let all_values = read_setup(&mut root, &mut setup, &mut ignored_doubts, &mut ignored_errors);
+
+        // The other settings are not upgraded yet, and a single wrong one would keep the rest from being applied.
+        let names_topics = |name: &str| name.ends_with(Setting::GROUP_TOPICS.name);
+        let group_topics = Vec::from_iter(all_values.into_iter().filter(|value| names_topics(value.name())));
+        settings::apply(&group_topics, &mut setup, &mut ignored_doubts, &mut ignored_errors);
         setup
     }
 }

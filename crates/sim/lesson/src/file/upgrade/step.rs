@@ -9,21 +9,47 @@ use partitura_engine::setup::decimal::format_seconds;
 impl<'a> EditFinder<'a> {
     pub(super) fn step(&mut self, step: &Node<'a>) {
         let rest_us = self.end_clip_at_rest(step);
-        let mut has_view = step.get("view").is_some();
-        for highlight in step.entries("highlight") {
+        let highlights = self.take_out_views(step, step.entries("highlight"));
+        let highlights = self.upgrade_highlighted_settings(highlights);
+        let Some(rest_us) = rest_us else { return };
+        for highlight in &highlights {
             if self.is_full() {
-                return;
+                break;
             }
-            let target = highlight.get("target").unwrap_or_else(|| highlight.clone());
-            if let Some(view) = view_in(target.text()) {
-                if !has_view {
-                    self.push(step.path.key("view"), Some(quoted(view)), &target);
-                    has_view = true;
-                }
-                self.remove(&highlight);
-                continue;
-            }
+            self.cut_highlight(highlight, rest_us);
+        }
+    }
 
+    /// Removes the highlights that name a view. The first becomes the step's view, unless it has one. Returns the others.
+    fn take_out_views(&mut self, step: &Node<'a>, highlights: Vec<Node<'a>>) -> Vec<Node<'a>> {
+        let mut has_view = step.get("view").is_some();
+        let mut others = Vec::new();
+        for highlight in highlights {
+            if self.is_full() {
+                break;
+            }
+            let target = target_of(&highlight);
+            let Some(view) = view_in(target.text()) else {
+                others.push(highlight);
+                continue;
+            };
+            if !has_view {
+                self.push(step.path.key("view"), Some(quoted(view)), &target);
+                has_view = true;
+            }
+            self.remove(&highlight);
+        }
+        others
+    }
+
+    /// Gives the highlighted settings their new names, and leaves out the removed ones. Returns the highlights that stay.
+    fn upgrade_highlighted_settings(&mut self, highlights: Vec<Node<'a>>) -> Vec<Node<'a>> {
+        let mut kept = Vec::new();
+        for highlight in highlights {
+            if self.is_full() {
+                break;
+            }
+            let target = target_of(&highlight);
             if let Some(name) = target.text().strip_prefix("setting ").map(str::trim) {
                 if let Some(why) = former::why_removed(name) {
                     self.leave_out(&highlight, "the highlight of", name, why);
@@ -32,10 +58,9 @@ impl<'a> EditFinder<'a> {
                 let renamed = former::renamed_setting(name).map(|name| format!("setting {name}"));
                 self.replace_text(&target, renamed.as_deref());
             }
-            if let Some(rest_us) = rest_us {
-                self.cut_highlight(&highlight, rest_us);
-            }
+            kept.push(highlight);
         }
+        kept
     }
 
     /// Replaces `rest`, the moment at which the picture froze, with a `run` that ends there. Returns that moment, or
@@ -94,6 +119,11 @@ impl<'a> EditFinder<'a> {
     fn set_micros(&mut self, node: &Node, micros: Micros) {
         self.push(node.path.clone(), Some(format_seconds(micros)), node);
     }
+}
+
+/// A highlight is a table with a `target`, or only its target.
+fn target_of<'a>(highlight: &Node<'a>) -> Node<'a> {
+    highlight.get("target").unwrap_or_else(|| highlight.clone())
 }
 
 /// Returns the view that a highlight such as `view log` or `room log` stands for.

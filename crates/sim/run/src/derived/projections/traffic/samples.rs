@@ -46,6 +46,17 @@ impl Samples {
     pub const KEPT: usize = 128;
     const LAST_LEVEL: u32 = 16;
 
+    /// Returns the densest level whose samples cover the last `records` records.
+    pub fn level_reaching_back(records: f64) -> u32 {
+        let reaches = |level: &u32| (Self::KEPT << level) as f64 >= records;
+        (0..Self::LAST_LEVEL).find(reaches).unwrap_or(Self::LAST_LEVEL)
+    }
+
+    /// Returns the sparsest level that has a sample for each `records` records.
+    pub fn level_of_one_in(records: u64) -> u32 {
+        records.ilog2()
+    }
+
     /// Returns one in every `2^level` recent records, newest first.
     pub fn newest(&self, level: u32) -> impl Iterator<Item = &Sample> {
         let level = level.min(Self::LAST_LEVEL) as usize;

@@ -12,10 +12,12 @@ use crate::views::flow::hash::Revealed;
 use crate::views::flow::layout::Layout;
 use crate::views::flow::{Flow, hash, heads};
 use partitura_draw::{Ink, Placement, Point, Shape, around};
+use partitura_engine::base::KeyId;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_lesson::ViewId;
 use partitura_run::derived::projections::milestones::MilestoneKind;
 use partitura_run::derived::projections::traffic::RouteKey;
-use partitura_run::time::legs::{Leg, Stop};
+use partitura_run::time::legs::Stop;
 
 /// Returns the radius of the disc with a remainder.
 pub(super) fn disc_radius(sheet: &Sheet) -> f64 {
@@ -40,6 +42,13 @@ pub(super) fn draw_box(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
     sheet.hotspot("hash".to_owned(), gate, description, Click::to(ViewId::Keys.into()));
 }
 
+/// The hash of a ribbon's key, and the partition that it selects.
+struct HashResult {
+    subject: KeyId,
+    digits: String,
+    remainder: u16,
+}
+
 /// Writes the hash of each key above its ribbon, and its remainder where the ribbon leaves.
 pub(super) fn draw_results(
     sheet: &mut Sheet,
@@ -50,74 +59,107 @@ pub(super) fn draw_results(
     ribbons: &Ribbons,
 ) {
     let classes = partitioners(sheet, flow);
-    let radius = disc_radius(sheet);
     let is_salt_hashed = SaltProgress::new(sheet).is_hashed;
-    let mut shapes = Vec::new();
+    let mut discs = Vec::new();
     for ribbon in &ribbons.all {
-        let source = &sources[ribbon.source];
-        let key = source.bands[ribbon.band].key;
-        let Some((subject, hashed)) = source.subject.and_then(|subject| Some((subject, key.hashed(subject)?))) else {
+        let has_space = sources[ribbon.source].keys().len() == 1 || keys.salt_pitch >= 2.0 * disc_radius(sheet);
+        let awaits_its_hash = matches!(ribbon.key, RouteKey::Part(_)) && !is_salt_hashed;
+        if !has_space || awaits_its_hash {
+            continue;
+        }
+        let Some(result) = result_of(sheet, flow, layout, ribbon, &classes) else {
             continue;
         };
-        let has_space = source.keys().len() == 1 || keys.salt_pitch >= 2.0 * radius;
-        if !has_space || (matches!(key, RouteKey::Part(_)) && !is_salt_hashed) {
-            continue;
-        }
 
-        // A ribbon has a result only if that leads where the ribbon does. A real client may hash in its own way.
-        let text = sheet.shown.palette.text(hashed);
-        let result = classes.iter().find_map(|class| {
-            let remainder = partition_by(class, text, flow.view.routing.partitions)?;
-            leads_to(layout, ribbon, remainder).then_some((hash::digits(class, text)?, remainder))
-        });
-        let Some((digits, remainder)) = result else { continue };
-
-        let y = ribbon.stop().y;
-        let shown = hash::revealed(sheet, subject);
-        let is_held = |leg: &&Leg| leg.stop == Stop::Hash && (leg.record.0, leg.key) == (subject, key);
-        if let Some(held) = sheet
-            .legs()
-            .into_iter()
-            .find(is_held)
-            .and_then(|leg| leg.held_at(sheet.now))
-        {
-            let text = if held == MilestoneKind::Hashed {
-                digits
-            } else if layout.has_digits {
-                // The remainder itself stands at the exit.
-                format!("mod {} =", flow.view.routing.partitions)
-            } else {
-                format!("mod {} = {remainder}", flow.view.routing.partitions)
-            };
-            write_beside_tile(sheet, ribbon, text);
-        } else if layout.has_digits && shown >= Revealed::Hash {
-            let ink = if sheet.is_dimmed(subject) {
-                Ink::Faint
-            } else {
-                Ink::Text
-            };
-            let label = sheet.text(layout.gate.x + 5.0, y - 1.05 * sheet.font, ink, digits);
-            sheet.caption(CaptionStyle::Plain, [label]);
+        let revealed = hash::revealed(sheet, result.subject);
+        if revealed == Revealed::Remainder {
+            discs.push(remainder_disc(sheet, layout, ribbon, result.remainder));
         }
-        if shown == Revealed::Remainder {
-            let x = if layout.has_digits {
-                layout.gate.right()
-            } else {
-                layout.gate.centre().x
-            };
-            let number = sheet.text(x, y, Ink::Paper, remainder.to_string()).strong().middle();
-            let disc = Ink::Text
-                .fill()
-                .circle(Point::new(x, y), radius.max(number.width() / 2.0 + 2.0));
-            shapes.push(Shape::group(
-                (ribbon.source, key),
-                Placement::Layout,
-                vec![disc, Shape::Text(number)],
-            ));
+        if let Some(milestone) = held_at(sheet, result.subject, ribbon.key) {
+            write_beside_tile(sheet, ribbon, step_text(flow, layout, milestone, result));
+        } else if layout.has_digits && revealed >= Revealed::Hash {
+            write_digits(sheet, layout, ribbon, result);
         }
     }
     // The records pass behind the discs.
-    sheet.drawing.labels.extend(shapes);
+    sheet.drawing.labels.extend(discs);
+}
+
+/// Hashes a ribbon's key. `None` unless the result leads where the ribbon does: a real client may hash in its own way.
+fn result_of(
+    sheet: &Sheet,
+    flow: &Flow,
+    layout: &Layout,
+    ribbon: &Ribbon,
+    classes: &[PartitionerClass],
+) -> Option<HashResult> {
+    let subject = ribbon.subject?;
+    let text = sheet.shown.palette.text(ribbon.key.hashed(subject)?);
+    for class in classes {
+        if let Some(remainder) = partition_by(class, text, flow.view.routing.partitions)
+            && leads_to(layout, ribbon, remainder)
+            && let Some(digits) = hash::digits(class, text)
+        {
+            return Some(HashResult {
+                subject,
+                digits,
+                remainder,
+            });
+        }
+    }
+    None
+}
+
+/// Returns the milestone at which a record with this key is held in the hash, if one is.
+fn held_at(sheet: &Sheet, subject: KeyId, key: RouteKey) -> Option<MilestoneKind> {
+    let mut in_hash = sheet.legs().into_iter().filter(|leg| leg.stop == Stop::Hash);
+    let leg = in_hash.find(|leg| leg.record.0 == subject && leg.key == key)?;
+    leg.held_at(sheet.now)
+}
+
+/// Returns the step of the calculation that a held record has reached.
+fn step_text(flow: &Flow, layout: &Layout, milestone: MilestoneKind, result: HashResult) -> String {
+    let partitions = flow.view.routing.partitions;
+    if milestone == MilestoneKind::Hashed {
+        result.digits
+    } else if layout.has_digits {
+        // The remainder itself stands at the exit.
+        format!("mod {partitions} =")
+    } else {
+        format!("mod {partitions} = {}", result.remainder)
+    }
+}
+
+fn write_digits(sheet: &mut Sheet, layout: &Layout, ribbon: &Ribbon, result: HashResult) {
+    let ink = if sheet.is_dimmed(result.subject) {
+        Ink::Faint
+    } else {
+        Ink::Text
+    };
+    let label = sheet.text(
+        layout.gate.x + 5.0,
+        ribbon.stop().y - 1.05 * sheet.font,
+        ink,
+        result.digits,
+    );
+    sheet.caption(CaptionStyle::Plain, [label]);
+}
+
+fn remainder_disc(sheet: &Sheet, layout: &Layout, ribbon: &Ribbon, remainder: u16) -> Shape {
+    let x = if layout.has_digits {
+        layout.gate.right()
+    } else {
+        layout.gate.centre().x
+    };
+    let y = ribbon.stop().y;
+    let number = sheet.text(x, y, Ink::Paper, remainder.to_string()).strong().middle();
+    let radius = disc_radius(sheet).max(number.width() / 2.0 + 2.0);
+    let disc = Ink::Text.fill().circle(Point::new(x, y), radius);
+    Shape::group(
+        (ribbon.source, ribbon.key),
+        Placement::Layout,
+        vec![disc, Shape::Text(number)],
+    )
 }
 
 /// Writes `text` right of the record that is held in the hash.

@@ -33,8 +33,8 @@ pub(super) struct Ribbon {
     /// The index of its source, and of its band there.
     pub(super) source: usize,
     pub(super) band: usize,
-    subject: Option<KeyId>,
-    key: RouteKey,
+    pub(super) subject: Option<KeyId>,
+    pub(super) key: RouteKey,
     /// The partition of its row; `None` for the overview.
     pub(super) partition: Option<u16>,
     width: f64,
@@ -293,10 +293,11 @@ impl Ribbons {
             return;
         }
 
-        // Level n has every 2^n-th record. Take the lowest level whose samples reach back for two crossings.
+        // The samples must reach back for two crossings, and be about as sparse as the squares in the logs.
         let records_in_flight = self.full_rate * sheet.speed * CROSSING_S;
-        let level = (2.0 * records_in_flight / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
-        let level = level.max(sheet.squares.map_or(0, |squares| squares.records.ilog2()));
+        let records_per_square = sheet.squares.map_or(1, |squares| squares.records);
+        let level =
+            Samples::level_reaching_back(2.0 * records_in_flight).max(Samples::level_of_one_in(records_per_square));
         let mut passed = vec![Vec::new(); self.all.len()];
         for sample in flow.traffic.sent.newest(level) {
             let (subject, _) = sample.id;
