@@ -262,7 +262,7 @@ impl Facts<'_> {
             return Some(false);
         }
         match (&*words.replace("The second part", "The salt"), &numbers[..]) {
-            ("The key KEY gets a second part", []) => Some(true),
+            ("The key KEY gets a second part", []) => Some(is_compound),
             ("The key KEY gets a salt: a random suffix", []) => Some(self.rule_of(key?).has_salt()),
             ("Both salts of KEY hash to P#", &[index]) => Some(collide(2, index)),
             ("All # salts of KEY hash to P#", &[salts, index]) => Some(collide(salts, index)),
@@ -331,6 +331,7 @@ impl Facts<'_> {
         }
         let (words, numbers) = split_numbers(rest);
         let is_true = match (&*words, &numbers[..]) {
+            // Each of these headlines also needs the broker to be down, which is all that these two say.
             ("" | ", so its heartbeats stop", []) => true,
             (", so writes wait until a controller notices", []) => {
                 // A write waits for the broker while that is still in the ISR.
@@ -401,6 +402,7 @@ impl Facts<'_> {
                 let is_fenced = image.brokers.get(&broker).is_none_or(|state| state.fenced);
                 is_fenced || !hosted().any(serves)
             }
+            // Each of these headlines also needs the broker to run, which is all that this one says.
             ("has restarted", []) => true,
             ("has restarted, and must fetch what it has missed in P#", &[index]) => {
                 let id = self.partition(index)?;
@@ -472,7 +474,7 @@ impl Facts<'_> {
         let dlq_holds = |count: u64| dead_letters().is_none_or(|dead| dead == count);
         let (words, numbers) = split_numbers(text);
         Some(match (&*words, &numbers[..]) {
-            ("The bug that made poison pills fail is fixed", []) => true,
+            ("The bug that made poison pills fail is fixed", []) => focus.group().downstream.poison.is_empty(),
             ("The bug is fixed, but P# waits for the next attempt", &[index]) => {
                 evidence.is_blocked(focus, index as u16)
             }
