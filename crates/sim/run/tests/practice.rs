@@ -1,5 +1,5 @@
 //! Plays the run of every interview question, and checks that it shows what the answer says. The lines of the cheat
-//! sheet have the same links. `docs/guide/practice.md` describes the files.
+//! sheet have the same links. `docs/reference/questions.md` describes the files.
 
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Metric, MetricScope};

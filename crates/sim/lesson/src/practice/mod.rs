@@ -1,5 +1,5 @@
 //! Interview practice and the cheat sheet: the questions, which of them comes next, and the addresses of the pages.
-//! `docs/guide/practice.md` describes the files in `scenarios/questions`.
+//! `docs/reference/questions.md` describes the files in `scenarios/questions`.
 //!
 //! **Invariant:** nothing here reads a file, a clock or a browser's storage. The caller supplies the texts and the
 //! time.

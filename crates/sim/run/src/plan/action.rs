@@ -29,7 +29,7 @@ pub enum ActionOrigin {
     },
     /// The control of a lesson's step.
     Control,
-    /// The menu entry *Kill it at the worst moment*, which has several commands.
+    /// The menu entry *Crash at the worst moment*, which has several commands.
     WorstMoment,
     /// The same press as the action before it, which has several commands.
     Continued,

@@ -44,7 +44,7 @@ pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, focus:
         _ => "Before its followers have the records that it has just acknowledged.",
     };
     Some(entry(
-        "Kill it at the worst moment",
+        "Crash at the worst moment",
         note,
         MenuAction::CrashAtWorstMoment(broker.id),
     ))

@@ -25,7 +25,7 @@ fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
         "Crash",
         "Stop cleanly",
         "Pause (long GC)",
-        "Kill it at the worst moment",
+        "Crash at the worst moment",
         "Cut from the network",
         "Cut it only from…",
         "Slow the disk",
