@@ -129,6 +129,10 @@ fn in_hashes(keys: &Keys) -> Option<SampleBias> {
             .map(|key| rule.sign.of(rule.algorithm.hash(&keys.bytes(key))))
             .collect();
         for total in 2..=MAX_GUESSED_PARTITIONS {
+            // CRC32 is linear, so the low bits of numbered keys leave gaps in a complete file, too.
+            if client == ClientHash::ConsistentRandom && total.is_power_of_two() {
+                continue;
+            }
             let mut is_used = vec![false; total as usize];
             for hash in &hashes {
                 is_used[(hash % total) as usize] = true;

@@ -117,3 +117,48 @@ fn an_assumption_that_decides_the_hottest_key_is_refused() {
         assert_eq!(problem, Err(Problem::Ambiguous), "{text}");
     }
 }
+
+#[test]
+fn the_ids_or_times_of_rows_make_no_other_column_a_partition() {
+    for step in [(1_000, 1), (1_700_000_000, 7)] {
+        let user = |row: u64| if row.is_multiple_of(2) { 17 } else { 20 + row % 9 };
+        let line = |row| format!("{},{},{}\n", step.0 + step.1 * row, user(row), 100 + row * 37 % 200);
+        let found = hottest(&String::from_iter((0..60).map(line))).map_err(|refusal| refusal.problem);
+        assert!(
+            matches!(found.as_deref(), Ok("17") | Err(Problem::UnclearKeyField)),
+            "{found:?}"
+        );
+    }
+}
+
+#[test]
+fn times_and_codes_are_no_counts() {
+    assert_eq!(
+        hottest("a,1700000000\nb,1700000007\nc,1700000014\n").as_deref(),
+        Ok("a")
+    );
+    assert_eq!(hottest("a,02139\nb,98101\nc,10001\n").as_deref(), Ok("a"));
+}
+
+#[test]
+fn a_missing_count_in_the_first_row_is_no_header() {
+    for cell in ["NULL", "N/A", ""] {
+        let refusal = hottest(&format!("anna,{cell}\nbob,7\ncarl,3\n")).unwrap_err();
+        assert!(
+            matches!(refusal.problem, Problem::BadRows { bad: 1, .. }),
+            "{refusal:?}"
+        );
+        assert_eq!(refusal.line.number, 1);
+    }
+}
+
+#[test]
+fn a_table_for_the_screen_is_refused() {
+    for text in [
+        " user_id \n---------\n      17\n      17\n      42\n(3 rows)\n",
+        " id | user \n----+------\n  1 | anna\n  2 | bob\n(2 rows)\n",
+        "+------+\n| user |\n+------+\n| anna |\n+------+\n",
+    ] {
+        assert_eq!(hottest(text).unwrap_err().problem, Problem::DrawnTable, "{text}");
+    }
+}

@@ -40,6 +40,9 @@ pub fn check(start: &[u8], layout: &Layout, source: LayoutSource, import: &Impor
     let placed_by = placed(&import.keys, &import.key_partitions, None).map(|placed| placed.by);
 
     binary::check(layout, import, placed_by.as_ref())?;
+    if source == LayoutSource::Detected {
+        check_rules(import)?;
+    }
     check_bad_rows(layout, import).map_err(|refusal| blame_binary(start, refusal))?;
     // The remaining checks only doubt a guessed layout, not one that the user has chosen.
     if source == LayoutSource::Chosen {
@@ -62,6 +65,16 @@ pub fn check(start: &[u8], layout: &Layout, source: LayoutSource, import: &Impor
             Err(Refusal::new(Problem::UnclearKeyField, &first.line))
         }
         _ => Ok(()),
+    }
+}
+
+/// The cells of a table that `psql` or `mysql` has drawn are padded, so they would hash to other partitions.
+fn check_rules(import: &Import) -> Result<(), Refusal> {
+    let is_rule =
+        |line: &&SourceLine| line.excerpt.contains("---") && line.excerpt.chars().all(|one| "-+|…".contains(one));
+    match import.first_records().iter().map(|record| &record.line).find(is_rule) {
+        Some(line) => Err(Refusal::new(Problem::DrawnTable, line)),
+        None => Ok(()),
     }
 }
 

@@ -32,6 +32,8 @@ pub enum Problem {
     UnclearRecordEnd,
     /// The keys contain words such as `Partition:`, or are only punctuation.
     Labels,
+    /// The file has a table that was drawn for the screen.
+    DrawnTable,
     /// The keys seem to include a value, a partition or another field.
     SeveralColumns,
     /// Another field could just as well be the key, or the file has only values.
@@ -91,6 +93,9 @@ impl Refusal {
                 format!("Line {line} does not fit the format, so it is unclear where the records end.")
             }
             Problem::Labels => format!("What was read as the key in line {line} looks like a label."),
+            Problem::DrawnTable => format!(
+                "Line {line} belongs to a table that was drawn for the screen. Export it with psql --csv or mysql --batch."
+            ),
             Problem::SeveralColumns => format!("What was read as the key in line {line} looks like several columns."),
             Problem::UnclearKeyField => format!("It is unclear which part of line {line} is the key, if any."),
             Problem::Ambiguous => {

@@ -1,5 +1,6 @@
 //! The columns of a file, with the values from its first rows.
 
+use super::form::is_null;
 use super::start::Start;
 use super::{json, names};
 use crate::distinct::distinct;
@@ -42,7 +43,7 @@ impl Column {
 
     /// Returns whether the column has numbers, whatever is wrong with a few of its cells.
     pub(super) fn has_numbers(&self) -> bool {
-        are_mostly(self.texts().filter(|text| !text.trim().is_empty()), is_number)
+        are_mostly(self.texts().filter(|text| !is_missing(text)), is_number)
     }
 
     /// Returns the number of distinct values and the total number of values.
@@ -71,6 +72,11 @@ impl Column {
 fn are_mostly<'a>(texts: impl Iterator<Item = &'a str>, is: impl Fn(&str) -> bool) -> bool {
     let (count, all) = texts.fold((0, 0), |(count, all), text| (count + usize::from(is(text)), all + 1));
     count > 0 && count * 4 >= all * 3
+}
+
+/// Returns whether a cell is empty, or has what a database or a spreadsheet writes in place of a value.
+fn is_missing(text: &str) -> bool {
+    is_null(text.trim()) || ["N/A", "n/a", "NA", "#N/A", "NaN", "-"].contains(&text.trim())
 }
 
 /// Returns whether a text is a number, with a decimal point or a decimal comma. Whole numbers may be larger than a
@@ -202,7 +208,7 @@ pub(super) fn is_header(rows: &[Vec<String>]) -> bool {
         .map_or(0, |last| last + 1);
     let first = &first[..named.min(MAX_FIELDS)];
     let is_name = |cell: &String| {
-        !cell.trim().is_empty() && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
+        !is_missing(cell) && !cell.contains([':', '\t']) && !is_number(cell) && parse_timestamp(cell).is_none()
     };
     let are_distinct = first.iter().enumerate().all(|(i, cell)| !first[..i].contains(cell));
     // If the first cell also begins another row, it is a key. A repeated header line does not count.

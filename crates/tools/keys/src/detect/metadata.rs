@@ -105,7 +105,16 @@ fn are_offsets(partitions: &[i64], offsets: &[i64]) -> bool {
     let begins_low = partitions
         .iter()
         .any(|partition| *partition < MAX_GUESSED_PARTITIONS.into());
-    steps >= 5 && begins_low && distinct(partitions).len() <= distinct(offsets).len()
+    let has_own_offsets = !runs_through_all(partitions, offsets);
+    steps >= 5 && begins_low && has_own_offsets && distinct(partitions).len() <= distinct(offsets).len()
+}
+
+/// Returns whether the numbers go up from row to row while the partitions take turns, as ids and times do. Those also go
+/// up for each value of any other column.
+fn runs_through_all(partitions: &[i64], numbers: &[i64]) -> bool {
+    let take_turns = partitions.chunk_by(|one, next| one == next).count() > distinct(partitions).len();
+    // The offsets of partitions that get their records in turn are sorted, too, but each comes several times.
+    take_turns && numbers.is_sorted() && 3 * distinct(numbers).len() > 2 * numbers.len()
 }
 
 /// Returns whether the numbers go up by one, such as 7, 8, 9: the offsets of a single partition.

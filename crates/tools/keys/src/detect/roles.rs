@@ -206,11 +206,14 @@ fn weight_score(column: &Column) -> usize {
     }
 }
 
-/// Returns whether a column has numbers, and its name allows them to be counts.
+/// Returns whether a column has numbers, and its name and their form allow them to be counts.
 fn may_count(column: &Column) -> bool {
     // A name scores above 1 if it suggests a key.
     let is_other = names::key(&column.name) > 1 || names::is_attribute(&column.name) || timestamp_score(column) > 0;
-    column.has_numbers() && !is_other
+    // Seconds or milliseconds since 1970, and codes with a zero in front.
+    let is_time = |text: &str| matches!(text.len(), 10 | 13) && text.starts_with('1') && text.parse::<u64>().is_ok();
+    let is_code = |text: &str| text.len() > 1 && text.starts_with('0') && text.parse::<u64>().is_ok();
+    column.has_numbers() && !is_other && !column.texts().all(is_time) && !column.texts().any(is_code)
 }
 
 fn is_list_of_keys(column: &Column) -> bool {

@@ -8,7 +8,7 @@ use super::total::HeaviestRow;
 use super::{Import, Progress, SampleRecord, SourceLine, TimeSpan, json};
 use crate::key_encoding::decode_key;
 use crate::keys::{KeyIndex, Keys, hash_of};
-use crate::layout::{Format, KeyForm, Layout};
+use crate::layout::{Field, Format, KeyForm, Layout};
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
 use partitura_engine::base::KeyEncoding;
@@ -133,6 +133,11 @@ impl Collector {
         if self.layout.dialect.is_prompt(row) {
             return self.notice();
         }
+        // An empty weight at the end of the first row does not make the table narrower.
+        let width = match self.layout.weight {
+            Some(Field::Column(weight)) => width.max(weight + 1),
+            _ => width,
+        };
         // A count such as 48,200 would be read as 48. Without a header, the first row may be the one that is too wide.
         let is_misaligned = columns.width() > width || (columns.ends.len() < width && !self.layout.has_header);
         if is_misaligned && self.layout.weight.is_some() {
