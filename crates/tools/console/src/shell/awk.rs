@@ -31,7 +31,8 @@ struct Row<'t> {
     columns: Vec<&'t str>,
     /// The name of the program's one variable, whose value is `sum`.
     sum_name: &'t str,
-    sum: f64,
+    /// `None` until something is added. awk prints such a variable as an empty text.
+    sum: Option<f64>,
 }
 
 impl Row<'_> {
@@ -45,7 +46,7 @@ impl Row<'_> {
             "$NF" => column(self.columns.len().saturating_sub(1)),
             "NF" => self.columns.len().to_string(),
             "NR" => self.number.to_string(),
-            _ if term == self.sum_name => self.sum.to_string(),
+            _ if term == self.sum_name => self.sum.map_or_default(|sum| sum.to_string()),
             _ if let Some(Ok(number @ 1..)) = term.strip_prefix('$').map(str::parse::<usize>) => column(number - 1),
             _ if term.len() > 1 && term.starts_with('"') => term.trim_matches('"').replace("\\t", "\t"),
             _ if term.parse::<i64>().is_ok() => term.to_owned(),
@@ -128,7 +129,7 @@ pub(super) fn awk(call: &mut Call) -> Outcome {
         }
         match (part("added"), part("print")) {
             // Text that is not a number, such as a header, adds 0.
-            (Some(added), _) => row.sum += row.value(added)?.parse().unwrap_or(0.0),
+            (Some(added), _) => *row.sum.get_or_insert_default() += row.value(added)?.parse().unwrap_or(0.0),
             // Without an action, a condition prints the whole line, and a program with only `END` prints nothing here.
             (_, None) if conditions.is_empty() => {}
             (_, terms) => call.out(&row.printed(terms.unwrap_or_default())?),

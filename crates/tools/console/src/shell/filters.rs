@@ -29,6 +29,17 @@ pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
     files.iter().map(read).collect()
 }
 
+/// Returns the input of a filter whose output names each file if there are several.
+fn text_of_one(call: &Call, files: &[&String]) -> Outcome<String> {
+    if files.len() > 1 {
+        let name = &call.words[0];
+        return Err(Stop::Unsupported(format!(
+            "This {name} reads one file. Write cat FILES | {name}."
+        )));
+    }
+    text(call, files)
+}
+
 pub(super) fn regex(pattern: &str) -> Outcome<Regex> {
     Regex::new(pattern).map_err(|error| Stop::Unsupported(format!("The pattern cannot be read: {error}.")))
 }
@@ -155,7 +166,7 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
     let case = if flags.has('i') { "(?i)" } else { "" };
     let edge = if flags.has('w') { r"\b" } else { "" };
     let regex = regex(&format!("{case}{edge}(?:{}){edge}", joined(patterns, "|")))?;
-    let text = text(call, &flags.rest)?;
+    let text = text_of_one(call, &flags.rest)?;
     let lines: Vec<&str> = text.lines().collect();
     // `-v` inverts the match, and `-m` limits the number of lines.
     let found = (0..lines.len()).filter(|index| regex.is_match(lines[*index]) != flags.has('v'));
@@ -189,7 +200,7 @@ pub(super) fn grep(call: &mut Call) -> Outcome {
 
 pub(super) fn head_or_tail(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "n:f")?;
-    let text = text(call, &flags.rest)?;
+    let text = text_of_one(call, &flags.rest)?;
     let lines = text.lines();
     let count = flags.number::<usize>('n')?.unwrap_or(10);
     match flags.value('n') {
@@ -202,7 +213,7 @@ pub(super) fn head_or_tail(call: &mut Call) -> Outcome {
 
 pub(super) fn wc(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "lwc")?;
-    let text = text(call, &flags.rest)?;
+    let text = text_of_one(call, &flags.rest)?;
     let counts = [
         ('l', text.matches('\n').count()),
         ('w', text.split_whitespace().count()),
@@ -211,7 +222,8 @@ pub(super) fn wc(call: &mut Call) -> Outcome {
     let wanted = counts
         .iter()
         .filter(|(letter, _)| flags.has(*letter) || flags.given.is_empty());
-    call.out(&joined(wanted.map(|(_, count)| count), " "));
+    let words = wanted.map(|(_, count)| count.to_string());
+    call.out(&joined(words.chain(flags.rest.iter().map(|file| (*file).clone())), " "));
     Ok(())
 }
 

@@ -248,6 +248,9 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
         }
     }
 
+    if input.contains(['\'', '"', '\\']) {
+        return Launch::Refusal("This xargs takes no quotes or backslashes. Write while read -r line.".to_owned());
+    }
     let items = input.split(|next: char| next == '\n' || !by_lines && next.is_whitespace());
     let items: Vec<&str> = items.map(str::trim).filter(|item| !item.is_empty()).collect();
     let command_bytes = rest.iter().map(String::len).sum::<usize>();

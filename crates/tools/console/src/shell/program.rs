@@ -27,6 +27,8 @@ pub(crate) struct Read {
     pub(crate) names: Vec<String>,
     /// Whether `IFS` is empty, so that the line is one word.
     pub(crate) keeps_spaces: bool,
+    /// Whether it has `-r`, so that a backslash is no escape.
+    pub(crate) is_raw: bool,
 }
 
 impl Read {
@@ -146,7 +148,11 @@ impl Program {
     /// Returns this program with the iterations that `while read` makes of this input.
     pub(crate) fn reading(self, input: &str) -> Self {
         match (&self.reads, self.iterations.front()) {
-            (Some(read), Some(round)) => Self::for_each(input.lines().map(|line| read.variables(line)), &round.text),
+            (Some(read), Some(round)) => {
+                // `read` fails at a last line without a line break.
+                let lines = input.rfind('\n').map_or("", |end| &input[..=end]).lines();
+                Self::for_each(lines.map(|line| read.variables(line)), &round.text)
+            }
             _ => self,
         }
     }

@@ -18,6 +18,8 @@ const TIMEOUT_US: Micros = 60_000_000;
 const RETRY_US: Micros = 100_000;
 /// How long a tool waits before the terminal prints the reason. Most waits are shorter.
 const SILENT_US: Micros = 1_500_000;
+/// The status of a shell for an unknown command.
+const NOT_FOUND_STATUS: i32 = 127;
 
 pub(super) struct Process {
     words: Vec<String>,
@@ -193,7 +195,11 @@ impl Process {
                 let message = format!("Timed out waiting for a node assignment. Call: {name}");
                 report(&call, &JavaException::api("Timeout", &message).in_future())
             }
-            Err(Stop::Exit(status)) => status,
+            Err(Stop::Exit(status)) => {
+                // A real shell may have the command, so the rest of the line must not run without its output.
+                self.is_refused = status == NOT_FOUND_STATUS;
+                status
+            }
             Err(Stop::Threw(thrown)) => report(&call, &thrown),
             Err(Stop::Usage(line)) => {
                 call.err(&line);
@@ -255,8 +261,7 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
             if obsolete::replacement(call.words, name).is_none() {
                 call.note("Type help to see the commands of this terminal.");
             }
-            // 127 is the status of a shell for an unknown command.
-            Err(Stop::Exit(127))
+            Err(Stop::Exit(NOT_FOUND_STATUS))
         }
     }
 }

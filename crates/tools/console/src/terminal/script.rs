@@ -295,11 +295,16 @@ impl Script {
             self.refuse("Too many commands are inside each other.", session);
             return None;
         }
+        let text = input.as_deref().unwrap_or_default();
+        if program.reads.as_ref().is_some_and(|read| !read.is_raw) && text.contains('\\') {
+            self.refuse("This read takes a backslash only with -r.", session);
+            return None;
+        }
         // A `while read` loop turns each line of the input into an iteration, so its body gets no input.
         let is_read_loop = program.reads.is_some();
         Some(Box::new(Self {
             deadline_us: program.timeout_us.map(|time_us| world.now().saturating_add(time_us)),
-            program: program.reading(input.as_deref().unwrap_or_default()),
+            program: program.reading(text),
             input: if is_read_loop { None } else { input },
             container: self.container.clone(),
             depth: self.depth + 1,
@@ -313,6 +318,12 @@ impl Script {
         let Some(mut stage) = self.stages.pop_front() else {
             return;
         };
+        // The file of `> FILE` is emptied before the command can read it.
+        for redirection in [&stage.to, &stage.errors_to] {
+            if let Some((Target::File(name), false)) = redirection {
+                session.write_file(name, String::new(), &self.screen);
+            }
+        }
         // Read the file of `< FILE`.
         let input = match stage.from.take() {
             Some(name) if name == "/dev/null" => Some(String::new()),
@@ -326,10 +337,6 @@ impl Script {
         };
         // A file takes precedence over a here-document, and that over the pipe.
         let input = input.or(stage.here.take()).or(piped);
-
-        if let Some((Target::File(name), false)) = &stage.errors_to {
-            session.write_file(name, String::new(), &self.screen);
-        }
 
         // All variables are exported, so `export` is just its assignments. It always succeeds.
         if stage.words.first().is_some_and(|name| name == "export") {

@@ -55,6 +55,15 @@ const COMMANDS: &[&str] = &[
     "echo § | tr a b",
     "seq 3 | xargs echo",
     "seq -w 9 10",
+    "echo k$(expr 1 + 1)",
+    "grep -c . out.txt out.txt",
+    "head -n1 out.txt out.txt",
+    "wc -l out.txt",
+    r#"echo "'a b' c" | xargs -n1 echo"#,
+    r"printf '1\n2' | while read v; do echo $v; done",
+    r"echo 'a\b' | while read v; do echo $v; done",
+    r"echo 'a\b' | while read -r v; do echo $v; done",
+    "printf '' | awk '{s += $1} END {print s}'",
     "( exit 3 ); echo $?",
     "false || exit 4",
     "if ¶; then ¶; else ¶; fi",
@@ -151,7 +160,7 @@ fn in_console(text: &str, typist: &mut Typist) -> Option<(String, i32)> {
     assert_eq!(terminal.prompt(), Prompt::Command, "{text}");
     let output = terminal.take_output();
     if output.iter().any(|(stream, _)| *stream == Stream::Note) {
-        assert_eq!(terminal.status(), 1, "{text}");
+        assert!([1, 127].contains(&terminal.status()), "{text}");
         return None;
     }
     let printed = output.into_iter().filter(|(stream, _)| *stream == Stream::Out);

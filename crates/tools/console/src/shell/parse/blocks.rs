@@ -204,7 +204,11 @@ impl Parser<'_> {
             {
                 let names = names.iter().map(|name| (*name).to_owned()).collect();
                 return Ok(Program {
-                    reads: Some(Read { names, keeps_spaces }),
+                    reads: Some(Read {
+                        names,
+                        keeps_spaces,
+                        is_raw: words[1] == "-r",
+                    }),
                     ..Program::once(&body)
                 });
             }

@@ -4,7 +4,7 @@ use super::{Parser, ShellParseError};
 use crate::shell::arithmetic::{evaluate, is_expression, range};
 use crate::shell::pasted::is_windows_path;
 use crate::shell::printing::unescaped;
-use crate::shell::{MAX_BYTES, pattern};
+use crate::shell::{MAX_BYTES, assignment, pattern};
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
@@ -93,7 +93,10 @@ impl Parser<'_> {
                         Err(why) => _ = self.refusal.get_or_insert(why),
                     }
                 }
-                (None, '~') if bare == "~" && self.ahead().next().is_none_or(|next| "/ \n;".contains(next)) => {
+                (None, '~')
+                    if assignment(&bare).map_or(&*bare, |(_, value)| value) == "~"
+                        && self.ahead().next().is_none_or(|next| "/ \n;".contains(next)) =>
+                {
                     self.add(self.session.variables.get("HOME").map_or("~", String::as_str))?;
                 }
                 // A variable or a command substitution. cmd.exe writes a variable as `%NAME%`.
