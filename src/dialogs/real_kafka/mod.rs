@@ -6,7 +6,8 @@ use crate::components::code_block::code_block;
 use crate::components::dialog::Dialog;
 use crate::context::RunContext;
 use partitura_engine::setup::Setup;
-use partitura_export::{DesignFile, design_files};
+use partitura_export::{DesignFile, cluster_files, design_files};
+use partitura_run::Run;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
@@ -21,13 +22,21 @@ struct RealKafkaState {
 
 /// Opens the dialog with the design that the run has now.
 pub fn open(context: &RunContext) {
-    let design = context.read().panel_run().design();
-    open_with(context, &design);
+    let files = files_of(context.read().panel_run());
+    show(context, files);
 }
 
 /// Opens the dialog with any design.
 pub fn open_with(context: &RunContext, design: &Setup) {
-    let files = design_files(design).into();
+    show(context, design_files(design));
+}
+
+fn files_of(run: &Run) -> Vec<DesignFile> {
+    cluster_files(&run.design(), &run.dynamic_configs())
+}
+
+fn show(context: &RunContext, files: Vec<DesignFile>) {
+    let files = files.into();
     context.dispatch().set(RealKafkaState { files, shown: 0 });
 }
 

@@ -2,8 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::{check_not_overwritten, fragment_of_argument, read_link, read_scenario};
-use partitura_engine::setup::Setup;
-use partitura_export::design_files;
+use partitura_export::{DesignFile, cluster_files, design_files};
 use partitura_run::Run;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
@@ -29,7 +28,7 @@ pub(crate) struct Args {
 /// Runs `partitura export`: writes a design as files for a real cluster, and lists them. Overwrites none without
 /// `--force`.
 pub(crate) fn export(args: &Args) -> Result<(), Failure> {
-    let files = design_files(&read_design(&args.file)?);
+    let files = files_of(&args.file)?;
     let mut paths = files.iter().map(|file| args.to.join(&file.name));
     paths
         .clone()
@@ -52,9 +51,9 @@ pub(crate) fn export(args: &Args) -> Result<(), Failure> {
     io::stdout().write_all(listing.as_bytes()).map_err(Failure::stdout)
 }
 
-fn read_design(source: &Path) -> Result<Setup, Failure> {
+fn files_of(source: &Path) -> Result<Vec<DesignFile>, Failure> {
     let Some(fragment) = fragment_of_argument(source) else {
-        return Ok(read_scenario(source)?.setup);
+        return Ok(design_files(&read_scenario(source)?.setup));
     };
     let link = read_link(fragment)?;
     let mut run = Run::open(link.plan(link.lesson())).map_err(Failure::BadInput)?;
@@ -62,5 +61,5 @@ fn read_design(source: &Path) -> Result<Setup, Failure> {
     let after_actions = link.actions.last().map(|action| action.at_us + 1_000_000);
     let until_us = link.at_us.or(after_actions).unwrap_or(0);
     while !run.advance_to(until_us, || true) {}
-    Ok(run.design())
+    Ok(cluster_files(&run.design(), &run.dynamic_configs()))
 }

@@ -6,6 +6,7 @@
 mod application;
 mod compose;
 mod consumer;
+mod dynamic_configs;
 mod lines;
 mod permissions;
 mod producer;
@@ -41,7 +42,16 @@ pub struct DesignFile {
 /// The scripted actions of `setup` are ignored. `Run::design` gives the setup at a later
 /// moment of a run.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
-    let mut files = vec![topics::script(setup), compose::file(setup), permissions::script(setup)];
+    cluster_files(setup, &[])
+}
+
+/// Generates the same files for a cluster that also has these dynamic configs, as `Run::dynamic_configs` lists them.
+pub fn cluster_files(setup: &Setup, dynamic_configs: &[[&str; 3]]) -> Vec<DesignFile> {
+    let mut files = vec![
+        topics::script(setup, dynamic_configs),
+        compose::file(setup),
+        permissions::script(setup),
+    ];
     let written = setup.topic_indexes().filter(|topic| setup.has_producers(*topic));
     let of_producers = written.map(|topic| producer::of_topic(setup, topic));
     let of_groups = setup.group_indexes().flat_map(|group| consumer::of_group(setup, group));

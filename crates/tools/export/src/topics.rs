@@ -53,8 +53,9 @@ const DEAD_LETTERS: &Setting = Setting::ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 
 type Configs = Vec<(&'static str, String)>;
 
-/// Writes the script that creates the topics of `setup`, and sets the configs of its share groups and its quotas.
-pub(crate) fn script(setup: &Setup) -> DesignFile {
+/// Writes the script that creates the topics of `setup`, and sets the configs of its share groups, its quotas, and its
+/// `dynamic_configs`.
+pub(crate) fn script(setup: &Setup, dynamic_configs: &[[&str; 3]]) -> DesignFile {
     let mut lines = CommentedFile::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
     lines.comment("It can run twice. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.");
     lines.line("set -eu");
@@ -101,6 +102,7 @@ pub(crate) fn script(setup: &Setup) -> DesignFile {
         lines.paragraph("The quota of each client id.");
         alter(&mut lines, "clients --entity-default", &quotas);
     }
+    crate::dynamic_configs::write(&mut lines, setup, dynamic_configs);
     lines.into_file(NAME.to_owned())
 }
 
@@ -238,7 +240,8 @@ fn reassign(lines: &mut CommentedFile, topic: &str, replicas: &[Vec<u32>]) {
     ));
 }
 
-fn alter(lines: &mut CommentedFile, entity: &str, configs: &[(&str, String)]) {
+/// Writes the command that sets `configs`. `entity` has the options that follow the first `--entity-type`.
+pub(crate) fn alter(lines: &mut CommentedFile, entity: &str, configs: &[(&str, String)]) {
     let configs = joined(configs.iter().map(|(name, value)| format!("{name}={value}")), ",");
     let configs = quote(&configs);
     lines.line(format_args!(

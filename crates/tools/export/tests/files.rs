@@ -1,7 +1,7 @@
 //! A design as files for a real Kafka. `tests/measured/real-kafka.sh` gives them to Kafka itself.
 
 use partitura_engine::setup::Setup;
-use partitura_export::{DesignFile, design_files};
+use partitura_export::{DesignFile, cluster_files, design_files};
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Run;
 use partitura_run::plan::link::Link;
@@ -17,7 +17,7 @@ fn files_of(parts: &str) -> Vec<DesignFile> {
     assert_eq!(problems, []);
     let mut run = Run::open(link.plan(link.lesson())).unwrap();
     assert!(run.advance_to(5_000_000, || true));
-    design_files(&run.design())
+    cluster_files(&run.design(), &run.dynamic_configs())
 }
 
 fn text<'a>(files: &'a [DesignFile], name: &str) -> &'a str {
@@ -201,7 +201,7 @@ fn a_topic_has_the_replicas_that_a_reassignment_has_given_it() {
     let script = |actions: &str| text(&files_of(&format!("scenario=stage;{actions}")), "create-topics.sh").to_owned();
     let fewer = script("@3=reassign:2:2,3;@3=reassign:1:1,2;@3=reassign:0:3,1");
     assert!(
-        fewer.contains("--replication-factor 2") && !fewer.contains("reassign"),
+        fewer.contains("--replica-assignment 3:1,1:2,2:3") && !fewer.contains("reassign"),
         "{fewer}"
     );
     let uneven = script("@3=reassign:1:1,2");
@@ -210,6 +210,27 @@ fn a_topic_has_the_replicas_that_a_reassignment_has_given_it() {
         uneven.contains(r#"{"topic":"orders","partition":1,"replicas":[1, 2]}"#),
         "{uneven}"
     );
+}
+
+#[test]
+fn what_was_set_in_the_console_is_exported() {
+    let files = files(
+        "@4=create-topic:o:replicas%3D3.1/3.2,segment.ms%3D60000;\
+         @4.1=alter-configs:topics/o:cleanup.policy%3Dcompact%252Cdelete;\
+         @4.2=alter-configs:users/a%2520b/clients/:producer_byte_rate%3D1024;\
+         @4.3=alter-configs:brokers/:log.retention.ms%3D99000;@4.4=alter-configs:users/bo:SCRAM-SHA-512%3Dset-1-0",
+    );
+    let script = text(&files, "create-topics.sh");
+    for part in [
+        "--topic o --replica-assignment 3:1,3:2",
+        "topics --entity-name o --add-config 'cleanup.policy=[compact,delete],segment.ms=60000'",
+        "users --entity-name 'a b' --entity-type clients --entity-default --add-config 'producer_byte_rate=1024'",
+        "brokers --entity-default --add-config 'log.retention.ms=99000'",
+        "# SCRAM-SHA-512 of users/bo is left out",
+    ] {
+        assert!(script.contains(part), "{part} is not in {script}");
+    }
+    assert!(!script.contains("set-1-0"));
 }
 
 #[test]

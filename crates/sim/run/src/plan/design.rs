@@ -1,6 +1,7 @@
 //! The current design of a run: its setup with all changes so far.
 
 use crate::Run;
+use partitura_engine::command::{AdminCall, Command};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, TopicSetup, problems};
 use partitura_engine::sim::Focus;
@@ -48,10 +49,11 @@ impl Run {
                 }
             }
         }
+        let has_placed = self.has_placed_replicas();
         for (topic, focus) in design.topics.iter_mut().zip(self.world().topics()) {
             topic.partitions = topic.partitions.max(focus.partition_count());
             topic.is_deleted = focus.is_deleted();
-            take_replicas(topic, focus);
+            take_replicas(topic, focus, has_placed);
         }
         design.brokers = design.brokers.max(self.world().cluster_brokers().count() as u8);
         // A challenge shortens some time settings. The design has Kafka's defaults for them.
@@ -62,6 +64,21 @@ impl Run {
             self.restore_defaults(&mut design);
         }
         design
+    }
+
+    /// Returns the dynamic configs that the cluster has now, each as its resource, its name and its value.
+    pub fn dynamic_configs(&self) -> Vec<[&str; 3]> {
+        let entries = self.world().authoritative_image().configs.all().iter();
+        let set = entries.filter_map(|entry| Some([&*entry.resource, &*entry.name, entry.value.as_deref()?]));
+        set.collect()
+    }
+
+    /// Whether the user or the script has chosen the brokers of any partition so far.
+    fn has_placed_replicas(&self) -> bool {
+        let of_user = self.plan().actions.iter().map(|action| (action.at_us, &action.command));
+        let of_script = self.scenario().setup.commands.iter();
+        let mut all = of_user.chain(of_script.map(|(at_us, command)| (*at_us, command)));
+        all.any(|(at_us, command)| at_us <= self.now() && places_replicas(command))
     }
 
     /// Gives each of [`OF_DEMOS`] Kafka's default, if the scenario has made it smaller and nobody has set it since.
@@ -114,8 +131,21 @@ fn fits_together(changed: &Setup, before: &Setup) -> bool {
     has_time_for_heartbeats && problems(changed).len() <= problems(before).len()
 }
 
-/// Gives `topic` the replicas that the partitions of `focus` have, or are being moved to.
-fn take_replicas(topic: &mut TopicSetup, focus: Focus) {
+fn places_replicas(command: &Command) -> bool {
+    match command.split().1 {
+        Command::Reassign { .. } | Command::ReassignTopic(_) | Command::ReassignAll(_) => true,
+        Command::Admin {
+            call: AdminCall::CreateTopic | AdminCall::CreatePartitions | AdminCall::MovePartition,
+            value,
+            ..
+        } => value.get("replicas").is_some(),
+        _ => false,
+    }
+}
+
+/// Gives `topic` the replicas that the partitions of `focus` have, or are being moved to. If Kafka has placed them all,
+/// it may do so again, so only their number is kept.
+fn take_replicas(topic: &mut TopicSetup, focus: Focus, is_placed_by_hand: bool) {
     let target = |partition: &PartitionView| {
         let staying = partition
             .replicas
@@ -129,7 +159,7 @@ fn take_replicas(topic: &mut TopicSetup, focus: Focus) {
         return;
     };
     topic.replication_factor = fewest as u8;
-    if !topic.assignment.0.is_empty() || replicas.iter().any(|own| own.len() != fewest) {
+    if is_placed_by_hand || !topic.assignment.0.is_empty() || replicas.iter().any(|own| own.len() != fewest) {
         topic.assignment.0 = replicas;
     }
 }
