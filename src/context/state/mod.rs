@@ -70,44 +70,28 @@ impl PageState {
         };
 
         self.is_touched = true;
-        // These intents can come many times a second.
-        self.is_dragged = matches!(
-            intent,
-            Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack | Intent::StepEvent
-        ) || matches!(&intent, Intent::Adjust(change) if change.is_of_slider());
+        let properties = intent.properties(self.playback.run());
+        self.is_dragged = properties.is_drag;
         self.counts.intents += 1;
 
         // Classify the intent and note the current state, because `execute` consumes the one and changes the other.
-        let is_change = matches!(
-            intent,
-            Intent::Act(_)
-                | Intent::Set(..)
-                | Intent::SetSeed(_)
-                | Intent::Play(..)
-                | Intent::Edit(..)
-                | Intent::CrashAtWorstMoment(_)
-                | Intent::Compare(_)
-        );
         let is_answer = matches!(intent, Intent::Answer(_));
         let switches_version = matches!(
             intent,
             Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::CompareAcks
         );
-        // A problem with a setting is shown beside it.
-        let is_setting = matches!(intent, Intent::Set(..) | Intent::SetSeed(_));
         let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
         let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
         let step_before = step(&self.playback);
         let topic_before = topic(&self.playback);
         let stage_view_before = self.playback.stage_view();
 
-        // A change of the run leaves the lesson.
-        if is_change {
+        if properties.leaves_lesson {
             self.leave_lesson();
         }
         match self.playback.execute(intent) {
             IntentOutcome::Said(text) => self.say(text),
-            IntentOutcome::Refused(text) if !is_setting => self.say(text),
+            IntentOutcome::Refused(text) if !properties.has_field => self.say(text),
             IntentOutcome::Done | IntentOutcome::Refused(_) => {}
         }
         // With reduced motion, skip the clip that leads to the solution.

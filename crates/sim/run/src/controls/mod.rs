@@ -5,5 +5,6 @@ pub(crate) mod busiest_key;
 pub mod chart;
 pub mod guess;
 pub mod intent;
+pub mod intent_properties;
 pub mod preset;
 pub mod stage;

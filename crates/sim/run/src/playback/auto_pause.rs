@@ -1,7 +1,7 @@
 //! Pauses a run before it fills the memory. A phone closes a large tab without warning.
 
 use super::Playback;
-use crate::controls::intent::Intent;
+use crate::controls::intent_properties::IdlePauseEffect;
 use partitura_engine::base::Micros;
 
 /// The wall-clock time without an intent after which a challenge pauses.
@@ -58,15 +58,13 @@ impl Playback {
         }
     }
 
-    /// Plays on if `intent` changes the design of a challenge that has paused by itself.
-    pub(super) fn resume_for(&mut self, intent: &Intent) {
-        if self.auto_pause != Some(AutoPause::Idle) {
+    /// Applies an intent's `effect` to a challenge that has paused by itself.
+    pub(super) fn end_idle_pause(&mut self, effect: IdlePauseEffect) {
+        if self.auto_pause != Some(AutoPause::Idle) || effect == IdlePauseEffect::Keeps {
             return;
         }
-        match intent {
-            Intent::Edit(..) | Intent::Set(..) | Intent::Act(_) => self.set_playing(true),
-            Intent::TogglePlay => {}
-            _ => return,
+        if effect == IdlePauseEffect::Resumes {
+            self.set_playing(true);
         }
         self.auto_pause = None;
     }

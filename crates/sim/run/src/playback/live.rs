@@ -3,6 +3,7 @@
 use super::{IntentOutcome, Mode, Playback};
 use crate::Run;
 use crate::controls::intent::Intent;
+use crate::controls::intent_properties::LiveUse;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::setup::write_action;
 use partitura_engine::sim::{Command, Focus, Selection};
@@ -97,39 +98,29 @@ impl Playback {
     }
 
     /// Carries out an intent for a run that follows a server.
-    pub(super) fn carry_out_live(&mut self, intent: Intent) -> IntentOutcome {
+    pub(super) fn carry_out_live(&mut self, intent: Intent, live_use: LiveUse) -> IntentOutcome {
+        match live_use {
+            LiveUse::Allowed => {}
+            LiveUse::LeavesPresent => self.change_following(|following| following.is_at_present = false),
+            LiveUse::NeedsLookahead => {
+                let why = "A run with real clients cannot look ahead. Use the timeline.";
+                return IntentOutcome::Refused(why.to_owned());
+            }
+            LiveUse::NeedsReplay => return IntentOutcome::Refused(Run::ONLY_ONCE.to_owned()),
+        }
         match intent {
-            Intent::GoToPresent => self.go_to_present(),
-            Intent::Act(command) => return self.send(command),
+            Intent::GoToPresent => {
+                self.go_to_present();
+                IntentOutcome::Done
+            }
+            Intent::Act(command) => self.send(command),
             Intent::Show(_) => {
                 // The user has chosen a topic, so the picture never again switches to a busier one by itself.
                 self.change_following(|following| following.turns_from = EventId::MAX);
-                return self.carry_out(intent);
+                self.carry_out(intent)
             }
-            Intent::FollowRecord | Intent::Settle => return self.carry_out(intent),
-            Intent::TogglePlay
-            | Intent::StepEvent
-            | Intent::StepBack
-            | Intent::Restart
-            | Intent::Speed(_)
-            | Intent::GoTo(_)
-            | Intent::GoToMark(_)
-            | Intent::Scrub(_)
-            | Intent::Skip { .. }
-            | Intent::Previous(_)
-            | Intent::StopSeeking => {
-                // The user takes control of the time, so the picture stops keeping up with the server.
-                self.change_following(|following| following.is_at_present = false);
-                return self.carry_out(intent);
-            }
-            Intent::Next(_) | Intent::RunUntil(_) => {
-                return IntentOutcome::Refused(
-                    "A run with real clients cannot look ahead. Use the timeline.".to_owned(),
-                );
-            }
-            _ => return IntentOutcome::Refused(Run::ONLY_ONCE.to_owned()),
+            _ => self.carry_out(intent),
         }
-        IntentOutcome::Done
     }
 
     /// Queues an action for the server, and returns the picture to the present, where the action will happen.

@@ -326,25 +326,23 @@ impl Playback {
     pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
         // An intent restarts the wait before the scouts run, and can end an automatic pause. It may also change the
         // future, so what was played ahead is dropped.
+        let properties = intent.properties(self.run());
         self.touched_us = None;
-        self.resume_for(&intent);
+        self.end_idle_pause(properties.idle_pause);
         self.runs.iter_mut().for_each(|(_, run)| run.lookahead.forget_future());
-        // A search for an event survives only a change of the speed, or of the side that settings apply to.
-        let ends_search = !matches!(intent, Intent::Speed(_) | Intent::On(_));
-        if ends_search && self.search.is_some() {
+        if !properties.keeps_search && self.search.is_some() {
             self.search = None;
             self.seek = None;
         }
-        // Any other intent drops the inputs to the step's control that have not changed the run yet.
-        if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
+        if !properties.keeps_control {
             self.control.cancel();
         }
 
         if let Mode::Live(_) = self.mode {
-            return self.carry_out_live(intent);
+            return self.carry_out_live(intent, properties.live);
         }
         // This also records the intent for undo.
-        let outcome = self.carry_out_and_keep(intent);
+        let outcome = self.carry_out_and_keep(intent, properties);
         // A comparison needs the workbench. This is checked after every intent, because undo and redo can start one,
         // too.
         if self.is_comparing() && self.mode.is_stage() {

@@ -7,6 +7,7 @@ use super::stage::StageState;
 use super::{IntentOutcome, Playback};
 use crate::controls::guess::Guess;
 use crate::controls::intent::{Intent, UndoDirection};
+use crate::controls::intent_properties::{BranchEffect, IntentProperties};
 use crate::{Plan, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -43,18 +44,13 @@ impl Playback {
     }
 
     /// Carries out an intent, and records it for undo if it changes the run or answers a question.
-    pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> IntentOutcome {
-        let Some(change) = self.text_for(&intent) else {
+    pub(super) fn carry_out_and_keep(&mut self, intent: Intent, properties: IntentProperties) -> IntentOutcome {
+        let Some(change) = properties.undo_text else {
             return self.carry_out(intent);
         };
         let before = self.version(change);
         let now = self.now();
-        // `Return` switches to another branch, which is a future of the run that the user has left earlier.
-        let is_return = matches!(intent, Intent::Return(_));
-        // These intents discard the user's changes, and so all branches.
-        let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson | Intent::Answer(_));
-        let continues_drag =
-            matches!(&intent, Intent::Adjust(change) if change.is_of_slider()) && self.has_just(&before.change);
+        let continues_drag = properties.is_drag && self.has_just(&before.change);
         let outcome = self.carry_out(intent);
 
         if self.plans() != before.run.plans {
@@ -63,8 +59,9 @@ impl Playback {
             let diverges_us = self.diverges_at(&before.run);
             // If the change replaces a future that the user has already watched, that future is kept as a branch.
             let is_in_the_past = diverges_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
-            self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
-            if is_reset {
+            let adds_branch = properties.branches == BranchEffect::Adds || is_in_the_past;
+            self.branch_off(adds_branch.then(|| before.run.clone()));
+            if properties.branches == BranchEffect::Clears {
                 self.branches.clear();
             }
         } else if self.guesses.len() == before.guesses.len() {
@@ -196,32 +193,5 @@ impl Playback {
             branches: self.branches.clone(),
             stage: self.stage,
         }
-    }
-
-    /// Returns the description of an intent for undo, or `None` if the intent only looks at the run.
-    fn text_for(&self, intent: &Intent) -> Option<String> {
-        let description = match intent {
-            Intent::Act(command) => return Some(self.run().text_for(command)),
-            Intent::Set(setting, _) => return Some(format!("the change of {setting}")),
-            Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::definition::SEED)),
-            Intent::Alike(name, _) => return Some(format!("the change of {name}")),
-            Intent::Play(_, what) => return Some(format!("the run with {what}")),
-            Intent::Edit(_, what) => return Some(what.clone()),
-            Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
-            Intent::Try(preset) => return Some(format!("“{}”", preset.name())),
-            Intent::Adjust(change) => return Some(change.description()),
-            Intent::PlayFix(fix) => return Some(format!("the fix “{}”", fix.row())),
-            Intent::CompareAcks => "“Compare acks”",
-            Intent::CrashAtWorstMoment(_) => "the crash at the worst moment",
-            Intent::Answer(_) => "your answer",
-            Intent::BackToLesson => "the return to the lesson",
-            Intent::ReleaseScript => "Play them anyway",
-            Intent::Compare(_) => "the start of the comparison",
-            Intent::Keep(_) => "the end of the comparison",
-            Intent::Forget => "Reset all",
-            Intent::Return(_) => "the change of branch",
-            _ => return None,
-        };
-        Some(description.to_owned())
     }
 }
