@@ -44,10 +44,16 @@ impl Run {
         is_free_mode(&self.scenario().id) && !self.is_live()
     }
 
-    /// Returns what changing `setting` does to this run. A comparison asks "what if?", too.
+    /// Whether a change of a setting keeps the past where it can. A comparison asks "what if?", too. The stage has no
+    /// timeline on which a replay could be seen.
+    pub(crate) fn keeps_past(&self, is_compared: bool, is_on_stage: bool) -> bool {
+        (self.is_continuous() || is_on_stage) && !is_compared
+    }
+
+    /// Returns what changing `setting` in the workbench does to this run.
     pub fn change_effect(&self, setting: &Setting, is_compared: bool) -> ChangeEffect {
-        let keeps_past = self.is_continuous() && !is_compared;
-        if setting.is_live() || keeps_past {
+        let is_on_stage = false;
+        if setting.is_live() || self.keeps_past(is_compared, is_on_stage) {
             ChangeEffect::of(setting, self.focus())
         } else {
             ChangeEffect::NewRun

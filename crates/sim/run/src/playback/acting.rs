@@ -34,11 +34,10 @@ impl Playback {
         // Finish any seek first, so that the change happens at the moment that the user sees.
         self.reach_moment();
         let has_past = self.now() > 0;
-        // The stage has no timeline on which a replay could be seen.
-        let keeps_past = self.run().is_continuous() || self.mode.is_stage();
+        let keeps_past = self.run().keeps_past(self.is_comparing(), self.mode.is_stage());
         // A live setting has a command of its own, which `set` uses below. Others may still take effect through
         // commands.
-        if has_past && keeps_past && !self.is_comparing() && !setting.is_live() {
+        if has_past && keeps_past && !setting.is_live() {
             self.problems.remove(setting.name);
             if setting.canonical(value) == Ok(self.run().value(setting)) {
                 return IntentOutcome::Done;

@@ -82,13 +82,7 @@ impl Playback {
             self.runs.left.select(&Selection { topic, group: None });
         }
 
-        self.restart();
-        // Forget what was known about the old run: its refused settings, its lookahead, and how far it was played.
-        self.problems.clear();
-        self.pause_at = None;
-        self.ahead = None;
-        self.outlook = None;
-        self.seen = None;
+        self.start_new_runs();
         self.go_to(at_us, is_playing);
         // Play part of the seek at once, so that the page does not show the keyframe for a frame.
         self.arrive_soon();

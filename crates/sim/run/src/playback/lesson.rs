@@ -287,8 +287,7 @@ impl Playback {
         self.step = step;
         self.is_at_summary = false;
         self.counted = None;
-        self.ahead = None;
-        self.outlook = None;
+        self.drop_outlook();
         self.forecast = None;
         self.runs.iter_mut().for_each(|(_, run)| run.open_step(step));
     }

@@ -12,6 +12,7 @@ mod lesson;
 mod live;
 mod mode;
 mod preset;
+mod replacing;
 mod restore;
 mod search;
 mod sides;
@@ -501,12 +502,6 @@ impl Playback {
             }
             self.show(&selection);
         }
-    }
-
-    fn restart(&mut self) {
-        self.runs.iter_mut().for_each(|(_, run)| run.restart());
-        self.run_number += 1;
-        self.reset_lookahead();
     }
 
     /// The current virtual time, which is the same in both runs.

@@ -59,7 +59,6 @@ impl Playback {
         if restarted {
             self.restart();
             self.pause_at = None;
-            self.problems.clear();
             self.go_to(now, playing);
         }
 

@@ -111,7 +111,6 @@ impl Playback {
     fn start_again(&mut self, plan: Plan, change: &StageChange) -> IntentOutcome {
         self.load(&Sides::alone(plan));
         self.show(&Selection::default());
-        self.seen = None;
         self.stage.fixes_us = None;
         self.go_to(READY_US, true);
         self.arrive_soon();
@@ -143,7 +142,6 @@ impl Playback {
             return IntentOutcome::Done;
         };
         self.load(&Sides::alone(plan));
-        self.seen = None;
         self.go_to(at_us, true);
         self.advance_to(at_us, || true);
         self.arrive_soon();

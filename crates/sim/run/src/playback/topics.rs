@@ -14,13 +14,10 @@ impl Playback {
         for (_, run) in self.runs.iter_mut() {
             restarted |= run.select(selection) == RunChange::Restarted;
         }
-        // The selection needs a replay from the start. Drop the predictions of the old run, keep the timeline that the
-        // user has seen, and seek back to the same moment.
+        // The selection needs a replay from the start. Keep the timeline that the user has seen, and seek back to the
+        // same moment.
         if restarted {
             self.restart();
-            self.problems.clear();
-            self.ahead = None;
-            self.outlook = None;
             self.seen = Some(seen);
             self.go_to(now, playing);
         }

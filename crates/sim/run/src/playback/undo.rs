@@ -149,28 +149,6 @@ impl Playback {
         IntentOutcome::Done
     }
 
-    /// Replaces the runs with those of `plans`, at their start. Panics if a plan cannot be played.
-    pub(super) fn load(&mut self, plans: &Sides<Plan>) {
-        const PLAYED: &str = "invariant plan-was-played-before";
-        self.runs.left.play(plans.left.clone()).expect(PLAYED);
-        // An existing right run is reused, because `play` keeps its keyframes from before the plans diverge.
-        let kept = self.runs.right.take();
-        self.runs.right = plans.right.clone().map(|plan| match kept {
-            Some(mut right) => {
-                right.play(plan).expect(PLAYED);
-                right
-            }
-            None => self.open_beside(plan).expect(PLAYED),
-        });
-        self.restart();
-        self.problems.clear();
-        self.pause_at = None;
-        // Forget the announcement of a skipped wait, and what the lookahead has found for the old runs.
-        self.later = None;
-        self.ahead = None;
-        self.outlook = None;
-    }
-
     pub(super) fn plans(&self) -> Sides<Plan> {
         self.runs.map(|run| run.plan().clone())
     }

@@ -204,8 +204,7 @@ impl Playback {
         self.count_control();
         self.seen = None;
         self.later = None;
-        self.ahead = None;
-        self.outlook = None;
+        self.drop_outlook();
         if let Some(speed) = self.control().map(|control| control.speed) {
             self.player.set_speed(speed);
         }

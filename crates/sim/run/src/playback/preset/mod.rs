@@ -98,7 +98,6 @@ impl Playback {
     /// Plays `plans` in real time from `from_us`, and announces the failover.
     fn watch_crash(&mut self, plans: &Sides<Plan>, broker: BrokerId, from_us: Micros) {
         self.load(plans);
-        self.seen = None;
         self.player.set_speed(Speed::Permille(1_000));
         self.go_to(from_us, true);
         self.arrive_soon();
