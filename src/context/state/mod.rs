@@ -17,7 +17,7 @@ use partitura_run::controls::intent::Intent;
 use partitura_run::controls::stage::StageLink;
 use partitura_run::plan::handout::OpenRun;
 use partitura_run::plan::link::{Link, LinkedPage, Origin, Task};
-use partitura_run::playback::{IntentOutcome, Mode, Playback};
+use partitura_run::playback::{Changed, Execution, IntentOutcome, Mode, Playback};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
 use std::rc::Rc;
@@ -74,22 +74,13 @@ impl PageState {
         self.is_dragged = properties.is_drag;
         self.counts.intents += 1;
 
-        // Classify the intent and note the current state, because `execute` consumes the one and changes the other.
         let is_answer = matches!(intent, Intent::Answer(_));
-        let switches_version = matches!(
-            intent,
-            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::CompareAcks
-        );
-        let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
-        let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
-        let step_before = step(&self.playback);
-        let topic_before = topic(&self.playback);
-        let stage_view_before = self.playback.stage_view();
 
         if properties.leaves_lesson {
             self.leave_lesson();
         }
-        match self.playback.execute(intent) {
+        let Execution { outcome, changed } = self.playback.execute(intent);
+        match outcome {
             IntentOutcome::Said(text) => self.say(text),
             IntentOutcome::Refused(text) if !properties.has_field => self.say(text),
             IntentOutcome::Done | IntentOutcome::Refused(_) => {}
@@ -98,7 +89,12 @@ impl PageState {
         if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_reduced_motion() {
             self.playback.execute(Intent::FinishClip);
         }
-        if switches_version {
+        self.follow(changed);
+    }
+
+    /// Updates the layout after an intent.
+    fn follow(&mut self, changed: Changed) {
+        if changed.run {
             // The run was replaced by another version of it, which invalidates what components have kept.
             self.counts.versions += 1;
             // Undo and redo can lead to a changed run, too.
@@ -107,8 +103,7 @@ impl PageState {
             }
         }
 
-        // The layout follows what the intent has changed.
-        if topic(&self.playback) != topic_before {
+        if changed.topic {
             // Clear the selections that refer to partitions and keys of the previous topic.
             self.reset_for_new_focus();
             self.layout.record = None;
@@ -117,14 +112,14 @@ impl PageState {
             self.layout.side = Side::default();
             self.layout.pane = Pane::default();
         }
-        if step(&self.playback) != step_before {
+        if changed.step {
             self.layout.record = None;
             // Open the tab and the view that the new step is about.
             self.follow_step();
             self.follow_to_view();
         }
         // On the stage, open the view of its tab.
-        if self.playback.stage_view() != stage_view_before {
+        if changed.tab {
             self.follow_tab();
         }
     }

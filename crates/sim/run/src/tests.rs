@@ -161,7 +161,7 @@ fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     let mut playback = Playback::new(run());
     playback.execute(Intent::PlayClip);
     watch(&mut playback);
-    let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into()));
+    let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into())).outcome;
     assert_eq!(
         answer,
         IntentOutcome::Said("This is a new run, replayed from 00:00 with partitions 5.".into())
@@ -169,7 +169,7 @@ fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     watch(&mut playback);
     assert_eq!(playback.run().now(), 5 * SECOND);
     assert_eq!(playback.run().focus().view().partitions.len(), 5);
-    let answer = playback.execute(Intent::Set(Setting::BROKERS, "2".into()));
+    let answer = playback.execute(Intent::Set(Setting::BROKERS, "2".into())).outcome;
     assert!(matches!(answer, IntentOutcome::Refused(_)), "{answer:?}");
     assert!(playback.problems()["brokers"].contains("replication.factor"));
     assert_eq!(playback.run().now(), 5 * SECOND);
@@ -255,7 +255,7 @@ fn on_right(playback: &Playback) -> &Run {
 fn a_new_comparison_gives_both_sides_the_same_records() {
     let (link, _) = Link::parse("v1;scenario=stage;revision=1;seed=42;rate=4;at=24.996;@9.984=crash:b3");
     let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, link.at_us);
-    let outcome = playback.execute(Intent::Compare(None));
+    let outcome = playback.execute(Intent::Compare(None)).outcome;
     assert!(matches!(outcome, IntentOutcome::Said(text) if text.starts_with("This is a new run")));
     playback.execute(Intent::Set(Setting::ACKS, "1".to_owned()));
     watch(&mut playback);
@@ -266,7 +266,7 @@ fn a_new_comparison_gives_both_sides_the_same_records() {
     playback.execute(Intent::Forget);
     assert!(on_right(&playback).setup().has_own_traffic_streams);
     playback.execute(Intent::Keep(Side::Left));
-    assert_eq!(playback.execute(Intent::Compare(None)), IntentOutcome::Done);
+    assert_eq!(playback.execute(Intent::Compare(None)).outcome, IntentOutcome::Done);
 }
 
 #[test]
@@ -297,7 +297,9 @@ fn a_comparison_begins_with_equal_runs_and_settings_change_the_right_one() {
         digest(playback.run()),
         "nothing differs yet"
     );
-    let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "6".to_owned()));
+    let answer = playback
+        .execute(Intent::Set(Setting::PARTITIONS, "6".to_owned()))
+        .outcome;
     assert_eq!(
         answer,
         IntentOutcome::Said("Both replayed from 00:00, the right one with partitions 6.".to_owned())
@@ -332,12 +334,15 @@ fn both_runs_are_at_the_same_moment_in_every_frame() {
 #[test]
 fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
     let mut playback = compared("brokers", "4");
-    assert_eq!(playback.execute(Intent::Act(Command::Rate(300))), IntentOutcome::Done);
+    assert_eq!(
+        playback.execute(Intent::Act(Command::Rate(300))).outcome,
+        IntentOutcome::Done
+    );
     let crash = |n| Command::Process {
         node: NodeId::Broker(n),
         fault: ProcessFault::Crash,
     };
-    let IntentOutcome::Said(told) = playback.execute(Intent::Act(crash(4))) else {
+    let IntentOutcome::Said(told) = playback.execute(Intent::Act(crash(4))).outcome else {
         panic!("one side has no broker 4");
     };
     assert!(told.starts_with("Done on the right only. Left: "), "{told}");
@@ -349,7 +354,7 @@ fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
         (1, 2)
     );
     assert!(matches!(
-        playback.execute(Intent::Act(crash(9))),
+        playback.execute(Intent::Act(crash(9))).outcome,
         IntentOutcome::Refused(_)
     ));
 }

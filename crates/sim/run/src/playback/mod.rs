@@ -7,6 +7,7 @@ mod auto_pause;
 mod board;
 mod branch;
 mod control;
+mod execution;
 mod following;
 mod lesson;
 mod live;
@@ -23,6 +24,7 @@ mod undo;
 mod verdict;
 
 pub use branch::BranchLane;
+pub use execution::{Changed, Execution, IntentOutcome};
 pub use lesson::SkippedWait;
 pub use live::Following;
 pub use mode::{DraftedStep, Editing, Mode};
@@ -37,6 +39,7 @@ use crate::time::outlook::Outlook;
 use crate::time::pair;
 use crate::time::player::Player;
 use crate::{ActionOrigin, Run, Sides, TargetSides};
+use execution::Snapshot;
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
 use std::rc::Rc;
@@ -78,6 +81,8 @@ pub struct Playback {
     /// A counter that increases whenever the run is replaced or rewound, which invalidates everything drawn so far.
     run_number: u64,
     jumps: u64,
+    /// How often the runs were replaced with those of other plans.
+    replacements: u64,
     /// The furthest time reached and the timeline up to it, kept after a jump back.
     seen: Option<Rc<time::SeenTimeline>>,
     /// The alternative futures that the user has left, the oldest first.
@@ -104,17 +109,6 @@ pub struct Seek {
     pub to: Micros,
     /// Whether the run is played afterwards.
     pub play: bool,
-}
-
-/// The outcome of an [`Intent`].
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum IntentOutcome {
-    /// Done, with no message: the effect is visible on the page.
-    Done,
-    /// Done, with a message.
-    Said(String),
-    /// Refused, with the reason.
-    Refused(String),
 }
 
 impl LinkedPage {
@@ -186,6 +180,7 @@ impl Playback {
             problems: ShortMap::new(),
             run_number: 0,
             jumps: 0,
+            replacements: 0,
             seen: None,
             branches: Vec::new(),
             versions: Default::default(),
@@ -323,8 +318,15 @@ impl Playback {
         true
     }
 
-    /// Carries out an intent, or refuses it with a reason.
-    pub fn execute(&mut self, intent: Intent) -> IntentOutcome {
+    /// Carries out an intent, or refuses it with a reason. Also returns what has changed.
+    pub fn execute(&mut self, intent: Intent) -> Execution {
+        let before = Snapshot::of(self);
+        let outcome = self.respond_to(intent);
+        let changed = Snapshot::of(self).changed_since(&before);
+        Execution { outcome, changed }
+    }
+
+    fn respond_to(&mut self, intent: Intent) -> IntentOutcome {
         // An intent restarts the wait before the scouts run, and can end an automatic pause. It may also change the
         // future, so what was played ahead is dropped.
         let properties = intent.properties(self.run());

@@ -44,6 +44,7 @@ impl Playback {
     /// Starts runs that have just got other plans, and that the user has not seen any of.
     pub(super) fn start_new_runs(&mut self) {
         self.restart();
+        self.replacements += 1;
         self.pause_at = None;
         self.later = None;
         self.seen = None;

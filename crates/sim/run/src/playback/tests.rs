@@ -42,7 +42,7 @@ fn arrive(playback: &mut Playback) {
 }
 
 fn does(playback: &mut Playback, intent: Intent) -> IntentOutcome {
-    let answer = playback.execute(intent);
+    let answer = playback.execute(intent).outcome;
     arrive(playback);
     answer
 }

@@ -11,7 +11,7 @@ use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
 fn want(playback: &mut Playback, intent: Intent) {
-    let answer = playback.execute(intent);
+    let answer = playback.execute(intent).outcome;
     assert!(!matches!(answer, IntentOutcome::Refused(_)), "{answer:?}");
     playback.frame(0, || true);
 }

@@ -57,7 +57,7 @@ fn each_control_shows_the_value_that_it_was_given() {
             let (before, intents) = read(&control);
             for intent in intents {
                 let mut film = Film::new(open(), PHONE);
-                let outcome = film.playback.execute(intent.clone());
+                let outcome = film.playback.execute(intent.clone()).outcome;
                 assert!(!matches!(outcome, IntentOutcome::Refused(_)), "{intent:?}: {outcome:?}");
                 (0..5).for_each(|_| film.wait(SECOND / 10));
                 let after = controls_of(&film.playback)

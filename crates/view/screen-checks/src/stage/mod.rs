@@ -84,7 +84,7 @@ impl Session {
 
         let plan = self.playback.run().plan().clone();
         let is_control = matches!(intent, Intent::Adjust(_));
-        let outcome = self.playback.execute(intent);
+        let outcome = self.playback.execute(intent).outcome;
         self.finish_seek();
         if is_control && matches!(outcome, IntentOutcome::Said(_)) {
             // The control has started a new run, so the evidence starts again, too.

@@ -66,7 +66,7 @@ impl Page {
     }
 
     fn does(&mut self, intent: Intent) -> IntentOutcome {
-        let answer = self.playback.execute(intent);
+        let answer = self.playback.execute(intent).outcome;
         self.arrive();
         answer
     }

@@ -36,7 +36,7 @@ impl Page {
     /// Presses a button, watches for `seconds`, and returns the notice.
     fn press(&mut self, preset: Preset, seconds: u64) -> String {
         assert!(preset.is_offered(self.playback.run()), "{preset:?}");
-        let IntentOutcome::Said(notice) = self.playback.execute(Intent::Try(preset)) else {
+        let IntentOutcome::Said(notice) = self.playback.execute(Intent::Try(preset)).outcome else {
             panic!("{preset:?} is refused");
         };
         self.watch(10 * seconds);
@@ -135,16 +135,20 @@ fn a_new_run_says_so() {
     let says_so = |outcome| matches!(outcome, IntentOutcome::Said(notice) if notice.starts_with("This is a new run"));
     let mut page = Page::open(LOADED_CLUSTER);
     assert!(!says_so(
-        page.playback.execute(Intent::Set(Setting::PARTITIONS, "6".into()))
+        page.playback
+            .execute(Intent::Set(Setting::PARTITIONS, "6".into()))
+            .outcome
     ));
     page.watch(5);
     assert!(says_so(
-        page.playback.execute(Intent::Set(Setting::PARTITIONS, "2".into()))
+        page.playback
+            .execute(Intent::Set(Setting::PARTITIONS, "2".into()))
+            .outcome
     ));
     page.watch(5);
     assert_eq!(page.read(Metric::PARTITIONS), 2);
 
-    assert!(says_so(page.playback.execute(Intent::CompareAcks)));
+    assert!(says_so(page.playback.execute(Intent::CompareAcks).outcome));
     page.watch(150);
     let lost = page
         .playback

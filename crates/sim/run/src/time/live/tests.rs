@@ -99,7 +99,7 @@ fn an_action_goes_to_the_server_and_nothing_else_changes_the_run() {
         Intent::Forget,
     ] {
         assert_eq!(
-            playback.execute(intent),
+            playback.execute(intent).outcome,
             IntentOutcome::Refused(Run::ONLY_ONCE.to_owned())
         );
     }

@@ -92,7 +92,7 @@ impl TerminalRun for AttachedPlayback<'_> {
 
     fn act(&mut self, command: Command) -> Result<(), String> {
         self.effects.has_acted = true;
-        match self.playback.execute(Intent::Act(command)) {
+        match self.playback.execute(Intent::Act(command)).outcome {
             IntentOutcome::Refused(why) => Err(why),
             IntentOutcome::Done | IntentOutcome::Said(_) => Ok(()),
         }

@@ -46,7 +46,7 @@ impl Stage {
 
     fn adjust(&mut self, change: StageChange) {
         let name = format!("{change:?}");
-        let outcome = self.playback.execute(Intent::Adjust(change));
+        let outcome = self.playback.execute(Intent::Adjust(change)).outcome;
         assert!(!matches!(outcome, IntentOutcome::Refused(_)), "{name}: {outcome:?}");
         self.frame();
     }
@@ -69,7 +69,7 @@ impl Stage {
 
     /// Presses *Next* or *Back*, and returns the name of the milestone at which the stage stops.
     fn step(&mut self, intent: Intent) -> Option<&'static str> {
-        if self.playback.execute(intent) != IntentOutcome::Done {
+        if self.playback.execute(intent).outcome != IntentOutcome::Done {
             return None;
         }
         while self.playback.is_playing() || self.playback.seek().is_some() {
@@ -100,7 +100,7 @@ fn a_name_that_cannot_work_is_refused_where_it_is_typed() {
     for change in keys.into_iter().chain([StageChange::Set(Setting::TOPIC, topic(242))]) {
         assert!(!change.is_possible(stage.playback.run()), "{change:?}");
     }
-    let outcome = stage.playback.execute(Intent::Set(Setting::TOPIC, topic(242)));
+    let outcome = stage.playback.execute(Intent::Set(Setting::TOPIC, topic(242))).outcome;
     assert!(matches!(outcome, IntentOutcome::Refused(_)), "{outcome:?}");
 
     stage.adjust(StageChange::Set(Setting::TOPIC, topic(241)));
@@ -140,7 +140,8 @@ fn a_name_that_cannot_be_a_key_is_refused_and_changes_nothing() {
     for name in ["", "  ", "lamp", "tail-1", "a\nb", &"x".repeat(300)] {
         let outcome = stage
             .playback
-            .execute(Intent::Adjust(StageChange::AddKey(name.to_owned())));
+            .execute(Intent::Adjust(StageChange::AddKey(name.to_owned())))
+            .outcome;
         assert!(matches!(outcome, IntentOutcome::Refused(_)), "{name}");
         assert_eq!(stage.playback.run().plan().changes(), 0);
     }
