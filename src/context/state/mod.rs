@@ -212,7 +212,7 @@ impl PageState {
 
     /// Returns the run at the current moment, for sharing or editing.
     pub fn open_run(&self) -> OpenRun {
-        OpenRun::new(&self.playback, self.origin.clone())
+        self.playback.open_run(self.origin.clone())
     }
 
     /// The link of this moment.

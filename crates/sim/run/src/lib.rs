@@ -483,6 +483,18 @@ impl Run {
         self.done += 1;
         true
     }
+
+    /// Executes an action, and notes it as the last one.
+    fn execute(&mut self, action: &Action) {
+        // This only cancels the rest of the scenario's script, and must not replace the user's last action.
+        if action.command == Command::HoldScript {
+            return self.world.command(&action.command);
+        }
+        let earlier = self.projections.last_action.take();
+        let pending = self.before_action(action, earlier);
+        self.world.command(&action.command);
+        self.projections.last_action = Some(self.after_action(action, pending));
+    }
 }
 
 /// The effect of a change on a run.

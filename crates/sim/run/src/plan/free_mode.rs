@@ -1,12 +1,10 @@
 //! The free mode: a scenario without a lesson, which opens on a ready cluster and plays in real time.
 
 use crate::Plan;
-use crate::controls::intent::Intent;
-use crate::controls::preset::{PROCESSING_MS, READY_US};
+use crate::controls::preset::PROCESSING_MS;
 use crate::plan::link::Link;
-use crate::playback::Playback;
 use partitura_engine::setup::{ScopedSetting, Setting};
-use partitura_lesson::{EMPTY, Speed, is_free_mode};
+use partitura_lesson::{EMPTY, is_free_mode};
 
 /// The link to the free mode that the start page and the menus use, without its `#`.
 pub const FREE_MODE: &str = "v1;scenario=stage;room=flow";
@@ -22,17 +20,6 @@ impl Link {
     /// Whether the link opens the free mode, rather than another scenario, a file or a task.
     pub fn is_free_mode(&self) -> bool {
         is_free_mode(&self.scenario) && self.origin.is_none()
-    }
-}
-
-impl Playback {
-    /// Sets the speed to real time. If the link names no moment, also skips to when the cluster is ready, and plays if
-    /// `may_play`.
-    pub fn open_free_mode(&mut self, link: &Link, may_play: bool) {
-        self.execute(Intent::Speed(Speed::Permille(1_000)));
-        if link.at_us.is_none() {
-            self.go_to(READY_US, may_play);
-        }
     }
 }
 
@@ -55,10 +42,13 @@ impl Plan {
 mod tests {
     use super::*;
     use crate::Run;
+    use crate::controls::intent::Intent;
     use crate::derived::symptom::Symptoms;
     use crate::plan::link::LinkedPage;
+    use crate::playback::Playback;
     use partitura_engine::observe::{Metric, Readings};
     use partitura_engine::sim::Selection;
+    use partitura_lesson::Speed;
 
     fn open(fragment: &str, may_play: bool) -> Playback {
         let (link, problems) = Link::parse(fragment);

@@ -33,7 +33,8 @@ use crate::controls::guess::Guess;
 use crate::controls::intent::Intent;
 use crate::controls::stage::StageLink;
 use crate::derived::headline::Headline;
-use crate::plan::link::{Link, LinkedPage};
+use crate::plan::handout::OpenRun;
+use crate::plan::link::{Link, LinkedPage, Origin};
 use crate::time::forecast::Forecast;
 use crate::time::outlook::Outlook;
 use crate::time::pair;
@@ -547,6 +548,18 @@ impl Playback {
         }
         if !playing && self.seek.is_none() {
             self.settle();
+        }
+    }
+
+    /// Takes a snapshot of the left run. `origin` is the file or the task that the page has opened.
+    #[must_use]
+    pub fn open_run(&self, origin: Option<Rc<Origin>>) -> OpenRun {
+        OpenRun {
+            plan: self.run().plan().clone(),
+            origin,
+            has_steps: self.step().is_some(),
+            is_comparing: self.is_comparing(),
+            now_us: self.moment(),
         }
     }
 

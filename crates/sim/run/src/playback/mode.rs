@@ -2,6 +2,9 @@
 
 use super::Playback;
 use super::live::Following;
+use crate::controls::intent::Intent;
+use crate::controls::preset::READY_US;
+use crate::plan::link::Link;
 use partitura_lesson::{Details, Pointer, Speed};
 
 /// The mode of the page. Only the methods in this module change it.
@@ -75,6 +78,15 @@ impl Playback {
             // The stage has no control for the speed.
             self.player.set_speed(Speed::Permille(1_000));
             self.pause_at = None;
+        }
+    }
+
+    /// Sets the speed of the free mode to real time. If its link names no moment, also skips to when the cluster is
+    /// ready, and plays if `may_play`.
+    pub fn open_free_mode(&mut self, link: &Link, may_play: bool) {
+        self.execute(Intent::Speed(Speed::Permille(1_000)));
+        if link.at_us.is_none() {
+            self.go_to(READY_US, may_play);
         }
     }
 

@@ -7,7 +7,7 @@ use crate::{Action, ActionOrigin, Run};
 use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId, Offset, ShortMap};
+use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::command::CommandFact;
 use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::Metric;
@@ -235,6 +235,14 @@ pub fn overloads_owner(focus: Focus, partition: u16, per_s: f64) -> bool {
     capacity.is_some_and(|capacity| per_s > capacity.per_key())
 }
 
+/// An action whose next command is about to be executed.
+pub(crate) struct PendingAction {
+    last: LastAction,
+    events_before: EventId,
+    keys_before: usize,
+    split_key: Option<KeyId>,
+}
+
 impl Run {
     /// The user's last action. `None` before the first, and once the scenario's script has done something after it.
     pub fn last_action(&self) -> Option<&LastAction> {
@@ -255,12 +263,8 @@ impl Run {
         index(name) == index(self.scope_prefix(scope))
     }
 
-    /// Executes an action, and notes it as the last one.
-    pub(crate) fn execute(&mut self, action: &Action) {
-        // This only cancels the rest of the scenario's script, and must not replace the user's last action.
-        if action.command == Command::HoldScript {
-            return self.world.command(&action.command);
-        }
+    /// Notes the state before an action is executed. `earlier` is the action that was the last one until then.
+    pub(crate) fn before_action(&self, action: &Action, earlier: Option<LastAction>) -> PendingAction {
         let changes_no_value = self.has_value_of(&action.command);
         // One press of a button can issue several commands at once, which count as one action.
         let is_same_press = |last: &LastAction| {
@@ -270,13 +274,25 @@ impl Run {
             };
             is_same_origin && last.at_us == action.at_us
         };
-        let earlier = self.projections.last_action.take().filter(is_same_press);
-        let mut last = earlier.unwrap_or_else(|| self.begin_action(action));
+        let last = earlier.filter(is_same_press);
+        let mut last = last.unwrap_or_else(|| self.begin_action(action));
+        last.changes_no_value &= changes_no_value;
+        PendingAction {
+            last,
+            events_before: self.world.trace().count(),
+            keys_before: self.focus().known_keys().len(),
+            split_key: self.key_that_is_split(action.command.split().1),
+        }
+    }
 
-        let events_before = self.world.trace().count();
-        let keys_before = self.focus().known_keys().len();
-        let split_key = self.key_that_is_split(action.command.split().1);
-        self.world.command(&action.command);
+    /// Completes the record of an action that has just been executed.
+    pub(crate) fn after_action(&self, action: &Action, pending: PendingAction) -> LastAction {
+        let PendingAction {
+            mut last,
+            events_before,
+            keys_before,
+            split_key,
+        } = pending;
         // The headline is about a new key, about one that is split, or else about the busiest one.
         let focus = self.focus();
         match action.command.split().1 {
@@ -302,9 +318,8 @@ impl Run {
                 Fact::Commanded(fact) => Some(fact),
                 _ => None,
             });
-        last.changes_no_value &= changes_no_value;
         last.commands.push(action.command.clone());
-        self.projections.last_action = Some(last);
+        last
     }
 
     /// Starts the record of a user's action, with the state before it. Its commands are added as they are executed.
@@ -317,7 +332,7 @@ impl Run {
             origin: action.origin,
             commands: Vec::new(),
             fact: None,
-            // `execute` clears this as soon as one of the commands changes a value.
+            // `before_action` clears this as soon as one of the commands changes a value.
             changes_no_value: true,
             key,
             has_new_key: false,

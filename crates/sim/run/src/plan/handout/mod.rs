@@ -6,7 +6,6 @@ pub use qr::{QrPicture, QrReach};
 
 use crate::Plan;
 use crate::plan::link::{Link, Origin, Task};
-use crate::playback::Playback;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Draft, FieldPath, Revision};
 use std::rc::Rc;
@@ -51,27 +50,14 @@ impl HandoutForm {
 /// one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OpenRun {
-    plan: Plan,
-    origin: Option<Rc<Origin>>,
-    has_steps: bool,
-    is_comparing: bool,
-    now_us: Micros,
+    pub(crate) plan: Plan,
+    pub(crate) origin: Option<Rc<Origin>>,
+    pub(crate) has_steps: bool,
+    pub(crate) is_comparing: bool,
+    pub(crate) now_us: Micros,
 }
 
 impl OpenRun {
-    /// Takes a snapshot of the playback's left run. `origin` is the file or the task that the page has opened.
-    #[must_use]
-    pub fn new(playback: &Playback, origin: Option<Rc<Origin>>) -> Self {
-        let link = playback.link();
-        Self {
-            plan: playback.run().plan().clone(),
-            origin,
-            has_steps: link.step.is_some(),
-            is_comparing: playback.is_comparing(),
-            now_us: link.at_us.unwrap_or(0),
-        }
-    }
-
     /// The id of the lesson.
     #[must_use]
     pub fn lesson_id(&self) -> &str {
@@ -192,6 +178,7 @@ impl OpenRun {
 mod tests {
     use super::*;
     use crate::Run;
+    use crate::playback::Playback;
     use partitura_lesson::Scenario;
 
     /// The run of a link at its step or moment, and the file of its lesson.
@@ -205,7 +192,7 @@ mod tests {
             wall_us += 1_000_000;
         }
         let file = Revision::find(&link.scenario, link.revision).unwrap().file().unwrap();
-        (OpenRun::new(&playback, link.origin), file)
+        (playback.open_run(link.origin), file)
     }
 
     fn form(title: &str, text: &str) -> HandoutForm {
