@@ -59,6 +59,8 @@ pub(crate) struct AuthoritativeReplica {
     /// The epoch in which the replica leads, or else the epoch of its last record. Within an epoch, a log only grows.
     epoch: LeaderEpoch,
     pub(crate) leads: bool,
+    /// Whether the replica itself believes that it leads in `epoch`, as a deposed leader can for a long time.
+    pub(crate) only_appends: bool,
 }
 
 impl Audit {
@@ -155,7 +157,7 @@ impl PartitionAudit {
         }
         // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
         let starts_over = self.authoritative_replica != Some(authoritative_replica)
-            || !authoritative_replica.leads
+            || !authoritative_replica.only_appends
             || log.end() < self.read_to
             || (self.start, self.rewrites) != (log.start(), log.rewrites());
         if starts_over {
@@ -243,27 +245,65 @@ impl World {
                 broker,
                 epoch,
                 leads: true,
+                only_appends: true,
             };
             return Some((authoritative_replica, &replica.log));
         }
 
-        let logs = state
-            .replicas
-            .iter()
-            .filter_map(|broker| Some((*broker, &self.replica(*broker, id)?.log)));
-        let epoch_of = |log: &Log| log.entries_backwards().next().map_or(0, |entry| entry.leader_epoch);
-        // The epoch counts before the length, because a longer log from an earlier epoch has diverged. The lowest
-        // broker id breaks a tie.
-        let (broker, log) = logs.max_by_key(|(broker, log)| (epoch_of(log), log.end(), std::cmp::Reverse(*broker)))?;
-        let authoritative_replica = AuthoritativeReplica {
-            broker,
-            epoch: epoch_of(log),
-            leads: false,
-        };
-        Some((authoritative_replica, log))
+        let candidates = state.replicas.iter().filter_map(|broker| {
+            let replica = self.replica(*broker, id)?;
+            let epoch = replica
+                .log
+                .entries_backwards()
+                .next()
+                .map_or(0, |entry| entry.leader_epoch);
+            let candidate = AuthoritativeReplica {
+                broker: *broker,
+                epoch,
+                leads: false,
+                only_appends: replica.is_leader() && replica.leader_epoch == epoch,
+            };
+            Some((candidate, &replica.log))
+        });
+        // The epoch counts before the length, because a longer log from an earlier epoch has diverged. A deposed leader
+        // wins a tie, or it would take turns with its followers, and each turn would have the log read again.
+        candidates.max_by_key(|(one, log)| (one.epoch, log.end(), one.only_appends, std::cmp::Reverse(one.broker)))
     }
 
     fn replica(&self, broker: BrokerId, partition: PartitionId) -> Option<&Replica> {
         self.broker(broker)?.replica(partition)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::SECOND;
+    use crate::setup::{Setting, Setup, parse_action};
+
+    /// Each change would have the whole log read again.
+    #[test]
+    fn a_deposed_leader_stays_the_authoritative_replica_while_its_followers_catch_up() {
+        let mut setup = Setup::new(1, "orders");
+        for (name, value) in [
+            ("own.keys", "a,b,c,d,e,f"),
+            ("rate", "100"),
+            ("replication.factor", "3"),
+        ] {
+            Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
+        }
+        let mut world = World::new(&setup);
+        world.run_until(5 * SECOND);
+        world.command(&parse_action("cut:ctrl1:all").unwrap());
+        let mut seen = Vec::new();
+        for millis in 20_000..21_000 {
+            world.run_until(millis * 1_000);
+            let focus = world.first();
+            let of_partition = |(id, state)| world.authoritative_replica(id, state).unwrap().0;
+            seen.push(Vec::from_iter(focus.topic_partitions().map(of_partition)));
+        }
+        seen.dedup();
+        assert_eq!(seen.len(), 1, "{seen:?}");
+        assert!(seen[0].iter().all(|replica| replica.only_appends && !replica.leads));
     }
 }

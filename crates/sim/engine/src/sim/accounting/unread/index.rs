@@ -78,7 +78,7 @@ impl IndexedRange {
     fn valid_end(&self, range: &UnreadRange) -> Offset {
         let log = range.log;
         // A leader only appends within its epoch. Any other replica may have truncated its log.
-        let has_only_grown = log.end() == self.end || range.replica.leads && log.end() > self.end;
+        let has_only_grown = log.end() == self.end || range.replica.only_appends && log.end() > self.end;
         let was_compacted = log.rewrites() != self.rewrites && log.may_have_removed(range.start);
         let is_same_log = self.replica == Some(range.replica) && has_only_grown && !was_compacted;
         if is_same_log && self.start <= range.start && self.redriven == range.redriven {

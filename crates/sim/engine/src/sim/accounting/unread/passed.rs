@@ -76,7 +76,7 @@ impl PassedRange<'_> {
     fn continues(&self, old: &Cursor) -> bool {
         let new = self.cursor_at_end();
         // A leader only appends within its epoch. Any other replica may have truncated its log.
-        let has_only_grown = new.log_end == old.log_end || self.replica.leads && new.log_end > old.log_end;
+        let has_only_grown = new.log_end == old.log_end || self.replica.only_appends && new.log_end > old.log_end;
         new.basis == old.basis && has_only_grown && new.read_until >= old.read_until
     }
 }
