@@ -44,6 +44,31 @@ fn twice_the_backlog_covers_nearly_twice_the_area_in_any_step() {
     }
 }
 
+/// The scale of a lesson comes from an estimate of its layout, which must stay close to the layout.
+#[test]
+fn a_lessons_strips_hold_about_its_axis() {
+    let mut all = Vec::new();
+    for (id, _) in partitura_lesson::BUILT_IN {
+        let lesson = partitura_lesson::Scenario::built_in(id).unwrap();
+        let Some(axis) = lesson.lag_axis else { continue };
+        for size in [PHONE_SIZE, PROJECTOR_SIZE] {
+            let mut capacities = Vec::new();
+            for step in 1..=lesson.steps.len() {
+                let film = Film::of_step(id, step, size);
+                let mut logs = film.drawing.logs.iter();
+                capacities.extend(logs.find_map(|log| Some(log.strip.squares?.capacity(log.rect.w))));
+            }
+            all.extend(capacities.into_iter().min().map(|least| (id, size, axis, least)));
+        }
+    }
+    assert!(all.len() > 2);
+    assert!(
+        all.iter()
+            .all(|(.., axis, least)| (axis * 3 / 4..3 * axis).contains(least)),
+        "{all:?}"
+    );
+}
+
 #[test]
 fn the_rows_and_the_cursors_stand_still_while_a_backlog_grows() {
     let mut places = Vec::new();
