@@ -25,7 +25,7 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
   await press(page, "Record a step");
   await frames(page, 5);
   await id(page, "broker-B2").click({ position: { x: 30, y: 14 } });
-  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await page.getByRole("menuitem", { name: /^Crash kill/ }).click();
   await frames(page, 5);
   await press(page, "End the step");
   await page.keyboard.type("A crash");

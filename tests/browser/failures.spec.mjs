@@ -28,7 +28,7 @@ async function crashed(page, link = KEYED) {
   await openInBrokers(page, link);
   await pause(page);
   await id(page, "broker-B3").click(header);
-  await choose(page, /^Crash/);
+  await choose(page, /^Crash kill/);
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
   await frames(page, 7);

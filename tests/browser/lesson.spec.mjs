@@ -108,7 +108,7 @@ test("a change of the run holds back the lesson's own events, and the lesson can
   // Without the change, broker 3 would crash at 6 s.
   await visit(page, LEADER_DIES);
   await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
-  await page.getByRole("menuitem", { name: /Crash/ }).click();
+  await page.getByRole("menuitem", { name: /^Crash kill/ }).click();
   await expect(id(page, "changed")).toContainText("You changed the run");
   await expect(id(page, "changed")).toContainText("held back");
   await playUntil(page, (expect) => expect(id(page, "ahead")).toContainText(/In \d+ s: Broker \d now leads P2/));

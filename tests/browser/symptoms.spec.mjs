@@ -21,7 +21,7 @@ test("the headline and a badge say that records wait for a leader that is cut of
 test("after an action with the mouse in a picture, the shortcuts work", async ({ page }) => {
   await open(page, `${RUN};at=5;room=brokers`);
   await id(page, "broker-B1").click({ button: "right", position: { x: 30, y: 12 } });
-  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await page.getByRole("menuitem", { name: /^Crash kill/ }).click();
   await expect(id(page, "broker-B1")).toBeFocused();
   await page.keyboard.press("Shift+ArrowRight");
   await arrive(page);

@@ -13,7 +13,7 @@ async function point(page, fraction) {
 
 async function crash(page, broker) {
   await id(page, `broker-B${broker}`).click({ position: { x: 40, y: 20 } });
-  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await page.getByRole("menuitem", { name: /^Crash kill/ }).click();
 }
 
 test("the timeline follows a click, a drag and the keys, and finds events and conditions", async ({ page }) => {
