@@ -9,7 +9,7 @@ use crate::plan::definition::SEED;
 /// The properties of an intent.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct IntentProperties {
-    /// Its description, as in `Undone: …`. `None` if it cannot be undone, as when it only looks at the run.
+    /// The text for undo, as in `Undone: …`. `None` if the intent cannot be undone, as when it only looks at the run.
     pub(crate) undo_text: Option<String>,
     /// Whether it can come many times a second.
     pub is_drag: bool,
