@@ -328,7 +328,7 @@ impl World {
         let is_first_write = externals.last_written.is_none() && !known.is_empty();
         let mut has_acks_changed = false;
         for real @ RealWrite { partition, batch, .. } in known {
-            externals.recent.sent(real, produce.acks);
+            externals.recent.sent(real, produce.acks, now);
             externals.last_written = Some(*partition);
             has_acks_changed |= externals.acks.insert(partition.topic, produce.acks) != Some(produce.acks);
             externals.client(client).sent += u64::from(batch.len());

@@ -133,11 +133,40 @@ impl RetryTracker {
         again
     }
 
+    /// Forgets each record that cannot become a duplicate any more. One can while it has an attempt under way, or is stored
+    /// and waits for a retry. `may_commit` tells whether a write may still be committed.
+    pub(super) fn forget_settled_records(&mut self, may_commit: impl Fn(&WriteId) -> bool) {
+        let awaits_response = |id: &WriteId| self.open.get(id).is_some_and(|write| !write.is_in_doubt);
+        let under_way = self
+            .attempts
+            .iter()
+            .filter(|((id, _), _)| may_commit(id) || awaits_response(id));
+        let in_doubt = self.in_doubt.iter().map(|((_, number), _)| number);
+        let unsettled: BTreeSet<RecordNumber> = under_way
+            .map(|(_, number)| number)
+            .chain(in_doubt.filter(|number| self.stored.get(number).is_some()))
+            .copied()
+            .collect();
+
+        self.in_doubt.retain(|(_, number), _| unsettled.contains(number));
+        self.attempts.retain(|_, number| unsettled.contains(number));
+        self.stored.retain(|number, _| unsettled.contains(number));
+        let has_attempts = |id: WriteId| self.attempts.range((id, 0)..=(id, u32::MAX)).next().is_some();
+        self.open.retain(|id, write| !write.is_in_doubt || has_attempts(*id));
+    }
+
+    #[cfg(test)]
+    pub(super) fn entries(&self) -> usize {
+        self.open.iter().count()
+            + self.in_doubt.iter().count()
+            + self.attempts.iter().count()
+            + self.stored.iter().count()
+    }
+
     /// Forgets the records of a partition from an offset on, because its new leader does not have them.
     pub(super) fn truncate(&mut self, partition: PartitionId, to: Offset) {
-        for map in &mut self.stored.0 {
-            map.retain(|_, (there, offset)| *there != partition || *offset < to);
-        }
+        self.stored
+            .retain(|_, (there, offset)| *there != partition || *offset < to);
         for ((there, _), write) in self.open.0.iter_mut().flatten() {
             write
                 .committed_at
@@ -178,6 +207,16 @@ impl<K: Ord + Copy, V> Bounded<K, V> {
 
     fn remove(&mut self, key: &K) -> Option<V> {
         self.0.iter_mut().find_map(|map| map.remove(key))
+    }
+
+    fn retain(&mut self, keep: impl Fn(&K, &V) -> bool) {
+        for map in &mut self.0 {
+            map.retain(|key, value| keep(key, value));
+        }
+    }
+
+    fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
+        self.0.iter().flatten()
     }
 
     /// Returns the entries in a range of keys, those of the older half first.
