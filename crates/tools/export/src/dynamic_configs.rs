@@ -4,7 +4,7 @@ use crate::lines::CommentedFile;
 use crate::topics::alter;
 use partitura_engine::base::GroupIndex;
 use partitura_engine::setup::Setup;
-use partitura_engine::wire::unescape_entity_name;
+use partitura_engine::wire::{HIDDEN_VALUE, unescape_entity_name};
 use partitura_format::joined;
 use shell_words::quote;
 
@@ -40,7 +40,7 @@ pub(crate) fn write(lines: &mut CommentedFile, setup: &Setup, configs: &[[&str; 
 
 /// Whether the run has only a stand-in for the value.
 fn is_secret(name: &str, value: &str) -> bool {
-    name.starts_with("SCRAM") || value == "(hidden)"
+    name.starts_with("SCRAM") || value == HIDDEN_VALUE
 }
 
 /// Whether the resource exists once the script has run. Only a topic must be created first.

@@ -7,6 +7,9 @@ use std::sync::Arc;
 /// The resource name of the cluster-wide broker defaults.
 pub(crate) const ALL_BROKERS: &str = "brokers/";
 
+/// The placeholder that a run stores instead of a value that may be secret, because a link holds the run.
+pub const HIDDEN_VALUE: &str = "(hidden)";
+
 /// One config of one resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConfigEntry {

@@ -43,6 +43,7 @@ pub(crate) use cluster::{
 pub(crate) use config_check::check_configs;
 pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
 pub use config_definition::{ConfigDefinition, as_double, parse_rounded_away_from_zero};
+pub use configs::HIDDEN_VALUE;
 pub(crate) use configs::{ALL_BROKERS, ConfigEntry, DynamicConfigs};
 pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
 pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};

@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::thrown::JavaException;
 use partitura_engine::command::Fields;
 use partitura_engine::observe::DescribedConfig;
-use partitura_engine::wire::ConfigDefinition;
+use partitura_engine::wire::{ConfigDefinition, HIDDEN_VALUE};
 use partitura_format::joined;
 
 /// The name, type and default of each security config: `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a
@@ -51,8 +51,6 @@ ssl.truststore.location STRING _
 ssl.truststore.password PASSWORD _
 ssl.truststore.type STRING JKS";
 
-/// The placeholder that is stored instead of a value that may be secret.
-const HIDDEN: &str = "(hidden)";
 /// The values of security configs that are not secret, and are stored unmasked.
 const PLAIN: [&str; 6] = ["JKS", "PKCS12", "PEM", "none", "requested", "required"];
 
@@ -82,11 +80,11 @@ pub(super) fn is_for_security(name: &str) -> bool {
 /// value.
 pub(super) fn value_to_store(name: &str, value: &str) -> Result<String, JavaException> {
     match definition(name) {
-        Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN }.to_owned()),
+        Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN_VALUE }.to_owned()),
         Some(definition) => definition
             .check(name, value)
             .map_err(|error| JavaException::config(&error.to_string())),
-        None => Ok(HIDDEN.to_owned()),
+        None => Ok(HIDDEN_VALUE.to_owned()),
     }
 }
 
