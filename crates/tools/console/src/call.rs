@@ -8,7 +8,7 @@ use crate::hosts::{BROKER_PORT, CONTROLLER_PORT, Resolved, TAKEN_FOR, resolve};
 use crate::options::Options;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{StringMap, find_file};
+use crate::shell::{Input, StringMap, find_file};
 use crate::thrown::{JavaException, Outcome, Stop};
 use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
 use partitura_engine::command::{AdminCall, Fields, Resource};
@@ -28,7 +28,7 @@ pub(crate) struct Call<'c> {
     /// The tool's name, followed by its arguments.
     pub(crate) words: &'c [String],
     /// Standard input; `None` if it is the terminal.
-    pub(crate) input: Option<&'c str>,
+    pub(crate) input: Option<&'c Input>,
     pub(crate) location: &'c Location,
     pub(crate) options: Options,
     /// The broker that the tool is connected to, set by [`Call::connect`].
@@ -42,6 +42,11 @@ pub(crate) struct Call<'c> {
 impl Call<'_> {
     pub(crate) fn world(&self) -> &World {
         self.run.world()
+    }
+
+    /// Returns standard input, which is empty if it is the terminal.
+    pub(crate) fn read_input(&self) -> Outcome<&str> {
+        Input::read(self.input).map_err(|why| Stop::Unsupported(why.to_owned()))
     }
 
     /// Returns the metadata image of the connected broker. Without an active controller, that is the last known state.

@@ -9,7 +9,7 @@ use regex_lite::Regex;
 /// Returns the concatenated contents of `files`, or standard input if none are named. Fails if a file does not exist.
 pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
     if files.is_empty() {
-        return Ok(call.input.unwrap_or_default().to_owned());
+        return Ok(call.read_input()?.to_owned());
     }
     let read = |name: &&String| {
         // A `leader-epoch-checkpoint` file is generated from the replica's log.
@@ -339,7 +339,7 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
         Some(index) => Some(*to.get(index).or(to.last()).unwrap_or(&next)),
         None => Some(next),
     };
-    let mut text: Vec<char> = call.input.unwrap_or_default().chars().filter_map(replaced).collect();
+    let mut text: Vec<char> = call.read_input()?.chars().filter_map(replaced).collect();
     if flags.has('s') {
         let squeezed = if to.is_empty() { &from } else { &to };
         text.dedup_by(|a, b| a == b && squeezed.contains(a));

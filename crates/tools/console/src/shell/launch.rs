@@ -3,7 +3,7 @@
 use super::containers::{self, is_container_tool};
 use super::pasted::mend_dashes;
 use super::program::quoted;
-use super::{MAX_NUMBERS, Program, Session, advice, assignment, builtin, find_file};
+use super::{Input, MAX_NUMBERS, Program, Session, advice, assignment, builtin, find_file};
 use crate::tools;
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::sim::World;
@@ -60,7 +60,7 @@ pub(super) fn is_command(word: &str) -> bool {
 
 /// Decides how to run a command, removing at most one wrapper such as `sudo` or `docker exec`. `words` must not be
 /// empty.
-pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session, world: &World) -> Launch {
+pub(crate) fn launch(words: Vec<String>, input: Option<&Input>, session: &Session, world: &World) -> Launch {
     let name = command_name(&words[0]).to_owned();
     // Text from a web page can have typographic dashes in place of `--`. The arguments of these commands stay as given.
     let mut words = if is_among(&name, "echo printf [ [[ test") {
@@ -118,7 +118,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
         "test" => Launch::Command([&["[".to_owned()], rest, &["]".to_owned()]].concat()),
         "timeout" => timeout(rest),
         "watch" => watch(rest),
-        "xargs" => xargs(rest, input.unwrap_or_default()),
+        "xargs" => with_input(input, |text| xargs(rest, text)),
         "kafka-run-class" if let Some(tool) = rest.first().and_then(|class| tools::with_class(class)) => {
             Launch::Command([&[tool.to_owned()], &rest[1..]].concat())
         }
@@ -141,8 +141,13 @@ fn again(words: &[String]) -> Launch {
     Launch::Program(Program::once(&quoted(words)), None)
 }
 
+/// Reads the input, and makes commands of it.
+fn with_input(input: Option<&Input>, make: impl FnOnce(&str) -> Launch) -> Launch {
+    Input::read(input).map_or_else(|why| Launch::Refusal(why.to_owned()), make)
+}
+
 /// Decides what a shell such as `bash` runs: the text after `-c`, a file, or standard input.
-fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
+fn shell(rest: &[String], input: Option<&Input>, session: &Session) -> Launch {
     // `-c` can be one of a few combined letters, as in `-lc`. The other forms are those of `cmd` and PowerShell.
     let is_command_option = |word: &String| {
         let is_short = word.starts_with('-') && !word.starts_with("--") && word.contains('c') && word.len() <= 5;
@@ -162,7 +167,7 @@ fn shell(rest: &[String], input: Option<&str>, session: &Session) -> Launch {
             Some(text) => Launch::Program(Program::once(text), None),
             None => Launch::Note(format!("This terminal has no file {name}. Paste its commands."), 127),
         },
-        (None, Some(text)) => Launch::Program(Program::once(text).made_of_input(), None),
+        (None, Some(_)) => with_input(input, |text| Launch::Program(Program::once(text).made_of_input(), None)),
         (None, None) => Launch::Shell,
     }
 }

@@ -7,6 +7,7 @@ mod condition;
 mod containers;
 mod filters;
 mod folders;
+mod input;
 mod launch;
 mod parse;
 mod pasted;
@@ -17,6 +18,7 @@ mod well_known;
 
 pub(crate) use builtins::{BUILTINS, builtin};
 pub(crate) use filters::Flags;
+pub(crate) use input::Input;
 pub(crate) use launch::{Launch, command_name, launch};
 pub(crate) use parse::{ListOperator, ShellParseError, Stage, Target, check, first_pipeline};
 pub(crate) use pasted::{joined_lines, without_prompt};

@@ -1,5 +1,6 @@
 //! The commands that a subshell runs: the text after `bash -c`, the iterations of a loop, or the commands of `xargs`.
 
+use super::Input;
 use partitura_engine::base::Micros;
 use partitura_format::joined;
 use std::collections::VecDeque;
@@ -145,16 +146,18 @@ impl Program {
         }
     }
 
-    /// Returns this program with the iterations that `while read` makes of this input.
-    pub(crate) fn reading(self, input: &str) -> Self {
-        match (&self.reads, self.iterations.front()) {
-            (Some(read), Some(round)) => {
-                // `read` fails at a last line without a line break.
-                let lines = input.rfind('\n').map_or("", |end| &input[..=end]).lines();
-                Self::for_each(lines.map(|line| read.variables(line)), &round.text)
-            }
-            _ => self,
+    /// Returns this program with the iterations that `while read` makes of this input, or the reason to refuse it.
+    pub(crate) fn reading(self, input: Option<&Input>) -> Result<Self, &'static str> {
+        let (Some(read), Some(round)) = (&self.reads, self.iterations.front()) else {
+            return Ok(self);
+        };
+        let text = Input::read(input)?;
+        if !read.is_raw && text.contains('\\') {
+            return Err("This read takes a backslash only with -r.");
         }
+        // `read` fails at a last line without a line break.
+        let lines = text.rfind('\n').map_or("", |end| &text[..=end]).lines();
+        Ok(Self::for_each(lines.map(|line| read.variables(line)), &round.text))
     }
 }
 

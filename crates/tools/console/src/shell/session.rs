@@ -1,6 +1,6 @@
 //! The state that the commands of a terminal share: files, variables and aliases. None of it is saved in a run's link.
 
-use super::{MAX_BYTES, MAX_FILES};
+use super::{Input, MAX_BYTES, MAX_FILES};
 use crate::access::Passwords;
 use crate::broker_names::BrokerNames;
 use crate::data_folder::Location;
@@ -119,8 +119,14 @@ impl Session {
         self.write_file(name, before.unwrap_or_default().to_owned() + text, screen);
     }
 
-    /// Runs a command that works on the session, such as `cd`, `alias` or `rm`. Returns `false` for any other command.
-    pub(crate) fn run(&mut self, words: &[String], input: &str, screen: &Screen) -> bool {
+    /// Runs a command that works on the session, such as `cd`, `alias` or `rm`. Returns `false` for any other command,
+    /// or the reason to refuse this one.
+    pub(crate) fn run(
+        &mut self,
+        words: &[String],
+        input: Option<&Input>,
+        screen: &Screen,
+    ) -> Result<bool, &'static str> {
         let mut names = words[1..].iter().filter(|word| !word.starts_with('-'));
         match words[0].as_str() {
             // The folder does not depend on a container, so `location` is given none.
@@ -156,6 +162,7 @@ impl Session {
             }),
             "touch" => names.for_each(|name| self.append(name, "", screen)),
             "tee" => {
+                let input = Input::read(input)?;
                 for name in names {
                     if words.iter().any(|word| word == "-a") {
                         self.append(name, input, screen);
@@ -167,8 +174,8 @@ impl Session {
             }
             // Nothing to do: every directory exists, and every file is executable.
             "mkdir" | "chmod" => {}
-            _ => return false,
+            _ => return Ok(false),
         }
-        true
+        Ok(true)
     }
 }

@@ -6,7 +6,7 @@ use crate::job::Job;
 use crate::options::Options;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{Session, advice, builtin};
+use crate::shell::{Input, Session, advice, builtin};
 use crate::thrown::{JavaException, Outcome, Stop};
 use crate::tools::Tool;
 use crate::{obsolete, tools};
@@ -24,7 +24,7 @@ const NOT_FOUND_STATUS: i32 = 127;
 pub(super) struct Process {
     words: Vec<String>,
     location: Location,
-    input: Option<String>,
+    input: Option<Input>,
     tool: Option<&'static Tool>,
     state: State,
     started_us: Option<Micros>,
@@ -55,7 +55,7 @@ enum State {
 
 impl Process {
     /// Creates a process for a command line. The first word is the command's name, without a directory.
-    pub(super) fn new(words: Vec<String>, input: Option<String>, location: Location) -> Self {
+    pub(super) fn new(words: Vec<String>, input: Option<Input>, location: Location) -> Self {
         Self {
             tool: tools::find(&words[0]),
             words,
@@ -140,7 +140,7 @@ impl Process {
             files: &session.files,
             passwords: &session.passwords,
             words: &self.words,
-            input: self.input.as_deref(),
+            input: self.input.as_ref(),
             location: &self.location,
             options: Options::default(),
             broker: self.broker,

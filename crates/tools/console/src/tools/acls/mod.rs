@@ -197,7 +197,7 @@ fn remove(call: &mut Call, pattern: &ResourcePatternFilter, entries: &[Acl]) -> 
         call.out(&format!(
             "Are you sure you want to {what} resource filter `{pattern}`? (y/n)"
         ));
-        if !call.input.is_some_and(|answer| answer.starts_with(['y', 'Y'])) {
+        if !call.read_input()?.starts_with(['y', 'Y']) {
             return Err(Stop::Unsupported("This terminal cannot ask. Add --force.".to_owned()));
         }
     }

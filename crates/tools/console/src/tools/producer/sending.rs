@@ -63,7 +63,7 @@ impl ConsoleProducerJob {
             record_defaults: Fields::default(),
             partitioner: None,
             is_sync: call.options.has("sync"),
-            lines: call.input.unwrap_or_default().lines().map(str::to_owned).collect(),
+            lines: call.read_input()?.lines().map(str::to_owned).collect(),
             lines_read: 0,
             unsent: Fields::default(),
             is_unsent_empty: true,
