@@ -55,6 +55,8 @@ public class Checks extends Clients {
         one.commitSync();
         two.commitSync();
         two.close();
+        // An eager rebalance would repeat what the first member has read since its commit.
+        while (one.assignment().size() != 4) one.poll(TICK);
         for (int n = 40; n < 80; n++) producer.send(new ProducerRecord<>("orders", n % 4, null, "" + n));
         got.addAll(values(one, 40));
         got.sort(Comparator.comparing(Integer::valueOf));
