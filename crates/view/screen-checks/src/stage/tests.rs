@@ -457,6 +457,7 @@ fn sessions_that_once_failed_pass() {
         2_034,      // A new run keeps a backoff that its policy does not use.
         741,        // A consumer works through fetched records that compaction has removed.
         45_001_239, // Records without a key stick to a partition that had a backlog.
+        45_001_594, // Nothing can be written, and a consumer that cannot commit starts again.
     ];
     for seed in seeds {
         assert_eq!(play(seed).err(), None, "seed {seed}");

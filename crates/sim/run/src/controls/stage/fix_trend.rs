@@ -146,7 +146,9 @@ fn lasting_trend(one: &PartitionProgress, readings: &[Vec<PartitionProgress>]) -
     }
     let (first, last) = (readings.first()?, readings.last()?);
     let change = |value| sum(last, value) as f64 - sum(first, value) as f64;
-    let gained = change(|one| one.waiting);
+    // A consumer that goes back has more to read, too. But only new records make a lag grow.
+    let arrived = change(|one| one.end.map_or(0, |end| end.0)).max(0.0);
+    let gained = change(|one| one.waiting).min(arrived);
     let finished = change(|one| one.next.map_or(0, |next| next.0));
     // At a load that equals the capacity, a lag wanders by about the root of the records that pass.
     Some(if gained.abs() <= 3.0 * finished.max(0.0).sqrt() {
