@@ -32,7 +32,11 @@ struct Plain {
 #[derive(Debug, Default)]
 struct Cache {
     entries: OnceCell<Box<[LogEntry]>>,
-    was_read: Cell<bool>,
+    /// How often the chunk was unpacked. The entries stay for as many calls of [`Chunk::pack`] without a read, so that a
+    /// reader that keeps coming back, such as a consumer that retries, soon finds them here.
+    unpackings: Cell<u8>,
+    /// The calls of [`Chunk::pack`] that the entries may still stay for.
+    calls_left: Cell<u8>,
 }
 
 impl Clone for Cache {
@@ -44,8 +48,12 @@ impl Clone for Cache {
 impl Cache {
     #[cold]
     fn read(&self, packed: &PackedEntries) -> &[LogEntry] {
-        self.was_read.set(true);
-        self.entries.get_or_init(|| packed.unpack().into())
+        let entries = self.entries.get_or_init(|| {
+            self.unpackings.update(|count| count.saturating_add(1));
+            packed.unpack().into()
+        });
+        self.calls_left.set(self.unpackings.get());
+        entries
     }
 }
 
@@ -98,7 +106,7 @@ impl Chunk {
     }
 
     /// Saves memory by converting plain entries to their compact form. A chunk that is packed already drops its cache
-    /// of unpacked entries instead, unless that was read since the previous call.
+    /// of unpacked entries instead, unless that was read recently.
     pub(super) fn pack(&mut self) {
         match &mut self.storage {
             Storage::Plain(plain) => {
@@ -108,11 +116,10 @@ impl Chunk {
                     .get_or_init(|| Rc::new(PackedEntries::pack(&plain.entries)));
                 self.storage = Storage::Packed(Rc::clone(packed), Cache::default());
             }
-            Storage::Packed(_, cache) => {
-                if !cache.was_read.take() {
-                    cache.entries.take();
-                }
-            }
+            Storage::Packed(_, cache) => match cache.calls_left.get_mut() {
+                0 => _ = cache.entries.take(),
+                left => *left -= 1,
+            },
         }
     }
 

@@ -212,6 +212,18 @@ mod tests {
     }
 
     #[test]
+    fn a_reader_that_keeps_coming_back_soon_needs_no_unpacking() {
+        let mut entries = Log::sample(&[1; LONG]).entries;
+        entries.pack(Pack::Old);
+        let stays_for_three_passes = [(); 5].map(|()| {
+            let batch = Rc::downgrade(&entries.from(Offset(5)).next().unwrap().batch);
+            (0..3).for_each(|_| entries.pack(Pack::Old));
+            batch.strong_count() > 0
+        });
+        assert_eq!(stays_for_three_passes, [false, false, true, true, true]);
+    }
+
+    #[test]
     fn a_follower_shares_only_the_chunks_that_equal_the_leaders() {
         let leader = Log::sample(&[1; 2 * CHUNK + 1]).entries;
         let mut follower = Entries::default();
