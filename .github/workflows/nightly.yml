@@ -28,7 +28,7 @@ jobs:
           rustup default "$version"
       - uses: ./.github/actions/languages
       # Each summary in its output has the commands that replay the failed tests.
-      - run: PARTITURA_BROWSER_SWEEPS=all INCIDENTS=300 PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
+      - run: PARTITURA_SWEEPS=all INCIDENTS=300 PROPTEST_RNG_SEED=$GITHUB_RUN_ID .ci/run
 
   browsers:
     # The name of WebKit's package depends on the release. The runner has Firefox and xvfb.

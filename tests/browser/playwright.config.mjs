@@ -6,7 +6,7 @@ import { production, sweep } from "./tags.mjs";
 
 const skipped = [];
 if (!isProduction) skipped.push(production);
-if (process.env.PARTITURA_BROWSER_SWEEPS === "sample") skipped.push(sweep);
+if (process.env.PARTITURA_SWEEPS === "sample") skipped.push(sweep);
 
 export default defineConfig({
   testDir: ".",

@@ -16,6 +16,8 @@ use partitura_run::controls::intent::Intent;
 use partitura_run::controls::preset::Preset;
 use partitura_run::playback::Playback;
 use partitura_run::time::redraw::{DuePart, RedrawSchedule, TICK_US, Timestep, drawing_time_us, play_steps};
+use std::collections::BTreeSet;
+use std::env;
 
 /// The actions of the stage in the order of their keys, each with the seconds that it takes to play out.
 pub(crate) const STAGE_ACTIONS: [(Preset, u64); 9] = {
@@ -38,10 +40,30 @@ pub(crate) fn story_steps() -> impl Iterator<Item = (&'static str, usize)> {
     lesson_steps().filter(|(id, _)| STORY.contains(id))
 }
 
-/// All lessons with the numbers of their steps, from 1.
+/// The lessons whose clips a sweep films: all, unless `PARTITURA_SWEEPS` is `sample`. The sample is the story, and the
+/// first lesson of each other view.
+pub(crate) fn filmed_lessons() -> Vec<&'static str> {
+    let all = BUILT_IN.iter().map(|(id, _)| *id);
+    if !env::var("PARTITURA_SWEEPS").is_ok_and(|sweeps| sweeps == "sample") {
+        return all.collect();
+    }
+    let mut views = BTreeSet::new();
+    let mut sample = Vec::new();
+    for id in STORY.iter().copied().chain(all.filter(|id| !STORY.contains(id))) {
+        let lesson = Scenario::built_in(id).unwrap();
+        let known = views.len();
+        views.extend((0..lesson.steps.len()).map(|step| lesson.view_of(step)));
+        if STORY.contains(&id) || views.len() > known {
+            sample.push(id);
+        }
+    }
+    sample
+}
+
+/// The filmed lessons with the numbers of their steps, from 1.
 pub(crate) fn lesson_steps() -> impl Iterator<Item = (&'static str, usize)> {
     let steps = |id: &'static str| (1..=Scenario::built_in(id).unwrap().steps.len()).map(move |step| (id, step));
-    BUILT_IN.iter().flat_map(move |(id, _)| steps(id))
+    filmed_lessons().into_iter().flat_map(steps)
 }
 
 /// A playback on a screen. Its clock is the display time, in microseconds.

@@ -1,7 +1,7 @@
 //! The controls show what the run has, and stand where the picture keeps space for them.
 
 use super::*;
-use crate::drawing::film::{Film, SECOND, lesson_steps};
+use crate::drawing::film::{Film, SECOND};
 use crate::drawing::tests::drawing;
 use crate::playing::{open_link, open_step};
 use partitura_draw::{RecordLook, Shape};
@@ -214,9 +214,9 @@ mod sweep {
 
     #[test]
     fn each_tab_can_be_drawn_on_the_run_of_each_lesson() {
-        for (lesson, step) in lesson_steps().filter(|(_, step)| *step == 1) {
+        for (lesson, _) in partitura_lesson::BUILT_IN {
             let until_us = Scenario::built_in(lesson).unwrap().steps[0].until_us();
-            let mut playback = open_step(lesson, step, until_us);
+            let mut playback = open_step(lesson, 1, until_us);
             playback.enter_stage();
             for tab in StageTab::ALL {
                 playback.execute(Intent::OpenTab(tab));

@@ -1,9 +1,9 @@
 //! The clips animate only what happens in the run.
 
 use super::SIZES;
-use crate::drawing::film::Film;
+use crate::drawing::film::{Film, filmed_lessons};
 use partitura_draw::{Rect, Tile, TileId};
-use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_lesson::Scenario;
 use std::collections::BTreeMap;
 
 /// The most drawings for which a tile is not where its view has put it. A tween that the tile's next move extends takes longest.
@@ -87,6 +87,6 @@ mod sweep {
 
     #[test]
     fn no_stored_record_moves_by_accident_and_each_tile_arrives() {
-        check(BUILT_IN.iter().map(|(id, _)| *id));
+        check(filmed_lessons());
     }
 }

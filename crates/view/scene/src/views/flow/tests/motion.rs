@@ -195,8 +195,8 @@ fn new_rows_do_not_cover_those_that_make_room_for_them() {
 
 mod sweep {
     use super::*;
+    use crate::drawing::film::filmed_lessons;
     use crate::palette::record_of;
-    use partitura_lesson::BUILT_IN;
 
     /// Describes the first record whose route leads through a strip that does not have it.
     fn wrong_route(picture: &Drawing) -> Option<String> {
@@ -212,7 +212,7 @@ mod sweep {
     #[test]
     fn in_each_clip_records_head_only_for_their_own_partition() {
         let mut wrong = Vec::new();
-        for (id, _) in BUILT_IN {
+        for id in filmed_lessons() {
             let lesson = Scenario::built_in(id).unwrap();
             for (number, step) in (1..).zip(&lesson.steps) {
                 if step.view == Some("flow") {
