@@ -33,6 +33,14 @@ fn live_traffic_is_a_fair_sample() {
 }
 
 #[test]
+fn numbered_keys_are_a_fair_sample_although_their_crc_fills_only_four_of_eight_partitions() {
+    let dump: String = (0..901)
+        .map(|row| format!("user{}@example.com\n", 10 + row % 90))
+        .collect();
+    assert_eq!(bias(&dump), None);
+}
+
+#[test]
 fn the_keys_reveal_the_partitions_that_a_dump_never_reached() {
     for (reached, total) in [(2, 12), (1, 12), (2, 7), (3, 6), (4, 24), (1, 5)] {
         let mut records = live(total);
