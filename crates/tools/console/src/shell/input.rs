@@ -20,6 +20,13 @@ impl Input {
         }
     }
 
+    /// Returns an input that belongs to another command.
+    pub(crate) fn taken() -> Self {
+        let input = Self::new(String::new());
+        input.is_taken.set(true);
+        input
+    }
+
     /// Returns a handle for another command.
     pub(crate) fn share(&self) -> Self {
         Self {
@@ -34,7 +41,7 @@ impl Input {
     pub(crate) fn read(input: Option<&Self>) -> Result<&str, &'static str> {
         let Some(input) = input else { return Ok("") };
         if input.is_taken.get() && !input.is_own.get() {
-            return Err("Only one command can read the input of a block or a loop. Give this one a pipe of its own.");
+            return Err("Only one command can read the input of a pipe or a block. Give this one a pipe of its own.");
         }
         input.is_taken.set(true);
         input.is_own.set(true);

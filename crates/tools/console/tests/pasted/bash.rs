@@ -70,6 +70,7 @@ const COMMANDS: &[&str] = &[
     "seq 2 | { tee out.txt; xargs echo; }",
     "seq 2 | for v in a b; do wc -l; done",
     "seq 2 | { v=$(cat); echo $v; }",
+    "seq 2 | echo $(cat)",
     "seq 2 > out.txt; { head -n1; cat; } < out.txt",
     "printf '' | awk '{s += $1} END {print s}'",
     "( exit 3 ); echo $?",

@@ -60,7 +60,10 @@ pub(crate) enum ShellParseError {
     /// A quote, a here-document, a loop or a `\` continues on the next line.
     Incomplete,
     /// The commands in a `$(…)` must run first, because parsing needs their output.
-    NeedsSubstitution(String),
+    NeedsSubstitution {
+        commands: String,
+        is_after_pipe: bool,
+    },
     Invalid(String),
 }
 
@@ -69,7 +72,7 @@ impl ShellParseError {
     pub(crate) fn reason(self) -> String {
         match self {
             Self::Invalid(why) => why,
-            Self::Incomplete | Self::NeedsSubstitution(_) => "The command is not complete.".to_owned(),
+            Self::Incomplete | Self::NeedsSubstitution { .. } => "The command is not complete.".to_owned(),
         }
     }
 }
@@ -88,6 +91,8 @@ struct Parser<'v> {
     refusal: Option<String>,
     /// The number of blocks and substitutions around the text.
     depth: usize,
+    /// Whether a `|` has come.
+    is_after_pipe: bool,
 }
 
 const OPERATORS: [&str; 20] = [
@@ -127,6 +132,7 @@ impl<'v> Parser<'v> {
             unset: Vec::new(),
             refusal: None,
             depth: 0,
+            is_after_pipe: false,
         }
     }
 
@@ -199,6 +205,7 @@ impl<'v> Parser<'v> {
                 }
                 Some("|&") => self.refuse("|&, but 2>&1 | does the same"),
                 Some("|") => {
+                    self.is_after_pipe = true;
                     stage.is_subshell = true;
                     stages.push(std::mem::take(&mut stage));
                 }

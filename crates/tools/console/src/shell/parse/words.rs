@@ -235,7 +235,10 @@ impl Parser<'_> {
             Some(outputs) => outputs
                 .split_off_first()
                 .cloned()
-                .ok_or(ShellParseError::NeedsSubstitution(commands)),
+                .ok_or(ShellParseError::NeedsSubstitution {
+                    commands,
+                    is_after_pipe: self.is_after_pipe,
+                }),
         }
     }
 

@@ -258,12 +258,20 @@ impl Script {
                     self.start_stage(self.input.as_ref().map(Input::share), session, world);
                 }
             }
-            Err(ShellParseError::NeedsSubstitution(commands)) => {
+            Err(ShellParseError::NeedsSubstitution {
+                commands,
+                is_after_pipe,
+            }) => {
                 // Run the substitution first, without redirections. The pipeline is then parsed again.
                 self.rest = Some((operator, text));
                 self.stage = Stage::default();
                 self.enter_subshell(session);
-                let input = self.input.as_ref().map(Input::share);
+                // What comes through a pipe is not known yet, and is left to the command behind it.
+                let input = if is_after_pipe {
+                    Some(Input::taken())
+                } else {
+                    self.input.as_ref().map(Input::share)
+                };
                 self.running = self
                     .inner(Program::once(&commands), input, self.previous_status, session, world)
                     .map(Running::Substitution);
