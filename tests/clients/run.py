@@ -15,6 +15,8 @@ from server import PARTITURA, PATIENCE_S, QUICK, SASL_SSL, Program, Server
 TESTS = {}
 # Some tests always have TLS and a user. With this variable, all have them but those of the examples.
 SECURITY = SASL_SSL if os.environ.get("SASL_SSL") else []
+# With PARTITURA_SWEEPS=sample, these stand for all. They need no build of a Go program or of Spring.
+SAMPLE: list[str] = ["java_", "librdkafka_", "python_", "kafkajs_", "pytest_", "node_", "_scenario"]
 
 
 def test(check):
@@ -181,6 +183,8 @@ def passes(name):
 
 
 def main(parts):
+    if not parts and os.environ.get("PARTITURA_SWEEPS") == "sample":
+        parts = SAMPLE
     if not parts:
         # Downloads overlap. If one fails, the tests that need it try again, and report the reason.
         install.TARGET.mkdir(parents=True, exist_ok=True)
