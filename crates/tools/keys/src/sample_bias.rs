@@ -117,7 +117,8 @@ fn in_partitions(import: &Import, placed: &InferredPartitioning) -> Option<Sampl
 fn in_hashes(keys: &Keys) -> Option<SampleBias> {
     const MAX_KEYS: usize = 2_000;
     // Hundreds of combinations are tried, so the evidence must be strong.
-    let mut lowest_chance = 1e-6;
+    const MAX_CHANCE: f64 = 1e-6;
+    let mut lowest_chance = MAX_CHANCE;
     let mut found = None;
 
     // Try the default hashes of Java's client and of librdkafka with each partition count. Keep the result that chance
@@ -129,17 +130,19 @@ fn in_hashes(keys: &Keys) -> Option<SampleBias> {
             .map(|key| rule.sign.of(rule.algorithm.hash(&keys.bytes(key))))
             .collect();
         for total in 2..=MAX_GUESSED_PARTITIONS {
-            // CRC32 is linear, so the low bits of numbered keys leave gaps in a complete file, too.
-            if client == ClientHash::ConsistentRandom && total.is_power_of_two() {
-                continue;
-            }
             let mut is_used = vec![false; total as usize];
             for hash in &hashes {
                 is_used[(hash % total) as usize] = true;
             }
             let missing: Vec<u32> = (0..total).filter(|index| !is_used[*index as usize]).collect();
             // With more keys, the chances would all round to zero.
-            let chance = chance_of_using(total - missing.len() as u32, total, hashes.len().min(150));
+            let chance_among =
+                |partitions| chance_of_using(total - missing.len() as u32, partitions, hashes.len().min(150));
+            // CRC32 is linear, so the low bits of numbered keys leave gaps in a complete file, too.
+            if client == ClientHash::ConsistentRandom && chance_among(reached_by_low_bits(&is_used)) >= MAX_CHANCE {
+                continue;
+            }
+            let chance = chance_among(total);
             if chance < lowest_chance {
                 lowest_chance = chance;
                 found = Some(SampleBias::MissingPartitions { missing, total });
@@ -147,6 +150,13 @@ fn in_hashes(keys: &Keys) -> Option<SampleBias> {
         }
     }
     found
+}
+
+/// Counts the partitions that share their low bits with a used one. With 24 partitions, those are the three lowest bits.
+fn reached_by_low_bits(is_used: &[bool]) -> u32 {
+    let period = 1 << is_used.len().trailing_zeros();
+    let is_reached = |index: &usize| is_used.iter().skip(index % period).step_by(period).any(|used| *used);
+    (0..is_used.len()).filter(is_reached).count() as u32
 }
 
 /// Looks at how often the keys occur.

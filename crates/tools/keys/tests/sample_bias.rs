@@ -41,6 +41,15 @@ fn numbered_keys_are_a_fair_sample_although_their_crc_fills_only_four_of_eight_p
 }
 
 #[test]
+fn keys_that_librdkafka_has_placed_reveal_the_missing_partitions_too() {
+    let keys = (0..2001).map(|index| format!("user-{}\n", index % 800));
+    let is_reached = |key: &String| ClientHash::ConsistentRandom.partition(key.trim().as_bytes(), 12) < Some(2);
+    let missing = (2..12).collect();
+    let expected = Some(SampleBias::MissingPartitions { missing, total: 12 });
+    assert_eq!(bias(&keys.filter(is_reached).collect::<String>()), expected);
+}
+
+#[test]
 fn the_keys_reveal_the_partitions_that_a_dump_never_reached() {
     for (reached, total) in [(2, 12), (1, 12), (2, 7), (3, 6), (4, 24), (1, 5)] {
         let mut records = live(total);
