@@ -93,9 +93,12 @@ fn play_and_check(run: &mut Run, trend: &FixTrend) -> Result<(), String> {
             other.partition == progress.partition || has_same_owner || moves_on
         };
         let together = Vec::from_iter(after.iter().filter(is_read_with));
-        let earlier = together.iter().filter_map(|one| before.get(usize::from(one.partition)));
-        let earlier: u64 = earlier.map(|one| one.waiting).sum();
+        let at_first = Vec::from_iter(together.iter().filter_map(|one| before.get(usize::from(one.partition))));
+        let earlier: u64 = at_first.iter().map(|one| one.waiting).sum();
         let later: u64 = together.iter().map(|one| one.waiting).sum();
+        // A consumer that loses its position has more to read, although nothing has come.
+        let end_of = |all: &[&PartitionProgress]| -> u64 { all.iter().filter_map(|one| Some(one.end?.0)).sum() };
+        let arrived = end_of(&together).saturating_sub(end_of(&at_first));
         // At a load that equals the capacity, a lag wanders by about the root of the records that have come.
         let per_s: f64 = together.iter().map(|one| one.rates.in_per_s).sum();
         let chance = 10 + (3.0 * (per_s * (PLAYED_ON_US / SECOND) as f64).sqrt()) as u64;
@@ -111,7 +114,7 @@ fn play_and_check(run: &mut Run, trend: &FixTrend) -> Result<(), String> {
         let is_right = match trend {
             FixTrend::Grows(partitions) if partitions.contains(&progress.partition) => later > earlier || is_cut_back,
             FixTrend::Grows(partitions) if together.iter().any(|one| partitions.contains(&one.partition)) => true,
-            FixTrend::Grows(_) | FixTrend::Stays => later <= earlier + chance,
+            FixTrend::Grows(_) | FixTrend::Stays => later <= earlier + chance || arrived == 0,
             FixTrend::Drains | FixTrend::KeepsUp => later < earlier.max(chance),
         };
         if !is_right {
