@@ -215,8 +215,9 @@ mod sweep {
     #[test]
     fn each_tab_can_be_drawn_on_the_run_of_each_lesson() {
         for (lesson, _) in partitura_lesson::BUILT_IN {
-            let until_us = Scenario::built_in(lesson).unwrap().steps[0].until_us();
-            let mut playback = open_step(lesson, 1, until_us);
+            let scenario = Scenario::built_in(lesson).unwrap();
+            let Some(first) = scenario.steps.first() else { continue };
+            let mut playback = open_step(lesson, 1, first.until_us());
             playback.enter_stage();
             for tab in StageTab::ALL {
                 playback.execute(Intent::OpenTab(tab));
