@@ -45,12 +45,17 @@ fn Buttons() -> Html {
     }
 }
 
-/// Carries out a preset, and opens the view that shows its effect. Does nothing if the page has no button for it now.
+/// Carries out a preset, and opens the view that shows its effect. On the stage it acts on the run of its own tab. In the
+/// workbench it does nothing if that has no button for it now.
 pub fn press(context: &RunContext, preset: Preset) {
     let page = context.read();
-    let is_offered = page.has_presets() && preset.is_offered(page.playback.run());
+    let is_stage = page.playback.mode().is_stage();
+    let is_offered = page.has_presets() && (is_stage || preset.is_offered(page.playback.run()));
     drop(page);
     if is_offered {
+        if is_stage {
+            context.execute(Intent::OpenTab(preset.tab()));
+        }
         context.execute(Intent::Try(preset));
         context.open_view(preset.tab().view());
     }

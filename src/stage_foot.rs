@@ -9,10 +9,9 @@ use crate::views::drawing::use_with_picture;
 use partitura_format::grouped;
 use partitura_run::Side;
 use partitura_run::controls::intent::{Intent, UndoDirection};
-use partitura_run::controls::preset::Preset;
-use partitura_run::controls::stage::MilestoneStop;
 use partitura_run::playback::Playback;
-use partitura_scene::stage::{Counter, counters};
+use partitura_run::time::stops::MilestoneStop;
+use partitura_scene::stage::{Counter, counters, suggestion};
 use yew::prelude::*;
 
 #[partitura_component::component]
@@ -26,12 +25,10 @@ pub fn StageFoot() -> Html {
             .on(on_intent.reform(move |_| intent.clone()))
             .text(text)
     };
-    let suggestion = button("strong", "suggestion");
-    let suggestion = match Preset::suggested(playback.run(), playback.stage_tab()) {
-        Some(preset) => suggestion
-            .on(on_intent.reform(move |_| Intent::Try(preset)))
-            .text(preset.label(playback.run())),
-        None => suggestion.disabled(true).text("Try a control"),
+    let suggested = button("strong", "suggestion");
+    let suggestion = match suggestion(playback) {
+        Some((label, intent)) => suggested.on(on_intent.reform(move |_| intent.clone())).text(label),
+        None => suggested.unavailable(true).text("Try a control"),
     };
     html! {
         <div class="stage-foot">
@@ -73,7 +70,7 @@ fn history(playback: &Playback) -> Html {
         points.extend((0..).zip(history.buckets().iter().map(|bucket| bucket.lag)).map(point));
     }
     let tick = |at_us: u64| format!("M{:.0} 0V100", x(at_us));
-    let stops = MilestoneStop::all(playback.run(), playback.stage_tab());
+    let stops = MilestoneStop::all(playback.run());
     html! {
         <svg viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
             <path class="milestones" d={String::from_iter(stops.iter().map(|stop| tick(stop.at_us)))} />

@@ -16,6 +16,8 @@ pub struct Button {
     menu: bool,
     expanded: Option<bool>,
     disabled: bool,
+    unavailable: bool,
+    described_by: Option<AttrValue>,
     screen_only: bool,
     onclick: Callback<MouseEvent>,
 }
@@ -74,6 +76,18 @@ impl Button {
         self
     }
 
+    /// Like [`Self::disabled`], for a button that can have the focus when it stops working, and must keep that.
+    pub fn unavailable(mut self, is_unavailable: bool) -> Self {
+        self.unavailable = is_unavailable;
+        self
+    }
+
+    /// Sets `aria-describedby`.
+    pub fn described_by(mut self, id: Option<AttrValue>) -> Self {
+        self.described_by = id;
+        self
+    }
+
     /// Leaves the button out of pictures that are saved as files.
     pub fn screen_only(mut self) -> Self {
         self.screen_only = true;
@@ -108,7 +122,9 @@ impl Button {
                 data-testid={(!self.test_id.is_empty()).then_some(self.test_id)}
                 data-screen-only={self.screen_only.then_some("")}
                 disabled={self.disabled}
-                onclick={self.onclick}
+                aria-disabled={self.unavailable.then_some("true")}
+                aria-describedby={self.described_by}
+                onclick={if self.unavailable { Callback::noop() } else { self.onclick }}
             >
                 { inner }
             </button>

@@ -1,7 +1,6 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
 use super::keyed_text::keyed_text;
-use super::symptom_badge::symptom_badge;
 use gloo::timers::callback::Timeout;
 use partitura_engine::sim::Focus;
 use partitura_format::clock_s;
@@ -20,7 +19,6 @@ pub fn status_line(line: &StatusLine, focus: Focus, has_time: bool) -> Html {
                 <i aria-hidden="true"></i><strong class="tabular">{ keyed_text(&line.text, focus) }</strong>
                 if has_time && let Some(news) = &line.beside { <small class="beside">{ news }</small> }
                 if has_time && let Some(at_us) = line.at_us { <small class="mono">{ clock_s(at_us) }</small> }
-                { for line.badges.iter().map(|badge| symptom_badge(Some(badge))) }
             </p>
             <LiveRegion text={line.announcement.clone()} />
         </>

@@ -9,8 +9,10 @@ use partitura_handbook::HandbookAddress;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{DEFAULT, EMPTY, Revision, STAGE, Scenario, Speed, ViewId, link_to_current};
 use partitura_run::controls::intent::Intent;
+use partitura_run::controls::stage::StageTab;
 use partitura_run::plan::free_mode::FREE_MODE;
 use partitura_run::plan::link::{self, Link, LinkProblem, LinkedPage, MovedLink};
+use partitura_run::plan::stored_tabs::StoredTabs;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run};
 use partitura_scene::lesson::live;
@@ -224,6 +226,8 @@ fn default_view(link: &Link) -> Option<ViewId> {
         None
     } else if link.scenario == STAGE {
         Some(ViewId::Flow)
+    } else if let Some(tab) = StageTab::of_scenario(&link.scenario) {
+        Some(tab.view())
     } else {
         link.at_us.is_none().then_some(ViewId::System)
     }
@@ -231,6 +235,10 @@ fn default_view(link: &Link) -> Option<ViewId> {
 
 /// Builds the playback of a link, including the compared run if the link has one.
 fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
+    let may_play = !prefers_reduced_motion();
+    if let Some(tab) = link.bare_tab() {
+        return Ok(Playback::of_tab(tab, stored_tabs(), may_play));
+    }
     let plan = saved_design(link, &scenario).unwrap_or_else(|| link.plan(scenario.clone()));
     let mut playback = Playback::at(Run::open(plan)?, link.step, link.at_us).with_control(link.control);
     if link.origin.is_some() && playback.step().is_none() {
@@ -245,9 +253,22 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
         playback = playback.with_right(right)?;
     }
     if link.is_free_mode() {
-        playback.open_free_mode(link, !prefers_reduced_motion());
+        playback.open_free_mode(link, may_play);
+    }
+    // A task or a file is not left for the user's own tabs.
+    if link.origin.is_none() {
+        playback = playback.with_tabs(stored_tabs(), may_play);
     }
     Ok(playback)
+}
+
+/// Returns the user's tabs of the stage. A page that is embedded in another shows the same to everyone.
+fn stored_tabs() -> StoredTabs {
+    if is_embedded() {
+        StoredTabs::default()
+    } else {
+        store::read()
+    }
 }
 
 /// Returns the user's design for a built-in challenge, if the link names nothing but that challenge.

@@ -12,6 +12,7 @@ use yew::platform::spawn_local;
 impl RunContext {
     /// Opens the link in the address bar, once its lesson is loaded.
     pub fn open_address(&self) {
+        self.read().store_tabs();
         let scenario = address::scenario();
         if !address::has_lesson(scenario) {
             // An untouched page does not write the address bar, which must keep its link until the lesson is loaded.
@@ -97,6 +98,7 @@ impl RunContext {
     pub fn write_address(&self) {
         let is_opened = *self.0.fragment.borrow() == address::fragment();
         if is_opened && !self.read().layout.is_at_start && !address::is_live() {
+            self.read().store_tabs();
             address::write(&self.read().link());
             self.take_address();
         }

@@ -2,6 +2,7 @@
 
 mod fields;
 mod fixes;
+mod stepper;
 mod widget;
 
 pub use fixes::FixesTable;
@@ -13,7 +14,7 @@ use partitura_run::Side;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::stage::StageTab;
 use partitura_scene::drawing::Slot;
-use partitura_scene::stage::{Control, Fallback, controls, tab_of};
+use partitura_scene::stage::{Control, Fallback, controls};
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 
@@ -21,26 +22,20 @@ use yewdux::{Store, use_store_value};
 #[derive(Default, Clone, PartialEq, Store)]
 struct PlacedSlots(Vec<Slot>);
 
-/// The tabs. One that is not open has a badge if its picture would show a fault.
+/// The tabs.
 #[partitura_component::component]
 pub fn StageTabs() -> Html {
     let context = use_run(Pace::Controls);
     let open = context.read().playback.stage_tab();
-    let shown = context.shown(Side::Left);
     let tab_button = |tab: StageTab| {
-        let mut faults = shown.symptoms.iter().filter(|symptom| symptom.is_fault());
-        let fault = faults.find(|symptom| tab != open && tab_of(symptom) == tab);
         let (first_word, rest) = tab.title().split_once(' ').unwrap_or((tab.title(), ""));
         let button = button("choice", format!("tab-{}", tab.id())).pressed(tab == open);
-        let badge = fault.map(|fault| {
-            html! { <><i class="fault" aria-hidden="true">{ "!" }</i><span class="visually-hidden">{ ": " }{ fault.without_count() }</span></> }
-        });
         let open_tab = context.callback(move |context, _| {
             context.execute(Intent::OpenTab(tab));
             context.open_view(tab.view());
         });
         button.on(open_tab).html(html! {
-            <>{ first_word }<span class="rest">{ " " }{ rest }</span>{ badge }</>
+            <>{ first_word }<span class="rest">{ " " }{ rest }</span></>
         })
     };
     html! {
@@ -71,7 +66,7 @@ pub fn SlotControls(props: &SlotControlsProps) -> Html {
         let class = match slot {
             Slot::Key(_) | Slot::Tail => "of-key",
             Slot::Group | Slot::Service | Slot::Isr => "at-end",
-            Slot::Broker(_) => "of-broker",
+            Slot::Broker(_) | Slot::Consumer(_) => "of-process",
             Slot::TopicName | Slot::GroupName => "in-heading",
             Slot::NewKey | Slot::Topic | Slot::Producer => "",
         };

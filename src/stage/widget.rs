@@ -1,14 +1,14 @@
 //! Renders one control of the stage.
 
 use super::fields::{NameField, RateSlider};
+use super::stepper::Stepper;
 use crate::browser::under;
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::keyed_text::keyed_text;
-use crate::context::{MenuKind, RunContext};
+use crate::context::{MenuKind, RunContext, address};
 use partitura_run::controls::intent::Intent;
 use partitura_scene::stage::{Control, Widget};
-use partitura_scene::target::Target;
 use yew::prelude::*;
 
 pub(super) fn view(context: &RunContext, control: &Control) -> Html {
@@ -20,13 +20,28 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
     };
     let name = keyed_text(label, context.read().playback.run().focus());
     let name = html! { <span class="name" aria-hidden="true">{ name }</span> };
+    let hint_id = (!hint.is_empty()).then(|| AttrValue::from(format!("hint-{id}")));
+    let quiet = || {
+        let button = button("quiet", id.clone()).described_by(hint_id.clone());
+        match &control.spoken {
+            Some(spoken) => button.label(spoken.clone()),
+            None => button,
+        }
+    };
     let (class, inner) = match control.widget.clone() {
-        Widget::Button(intent) => {
-            let button = button("quiet", id.clone()).disabled(intent.is_none());
-            ("of-button", button.on(on(&intent)).text(label.clone()))
+        Widget::Button(intent) => (
+            "of-button",
+            quiet()
+                .unavailable(intent.is_none())
+                .on(on(&intent))
+                .text(label.clone()),
+        ),
+        Widget::Link(fragment) => {
+            let open = Callback::from(move |_| address::open_fragment(&fragment));
+            ("of-button", quiet().on(open).text(label.clone()))
         }
         Widget::Switch { is_on, toggle } => {
-            let switch = button("quiet", id.clone()).pressed(is_on).disabled(toggle.is_none());
+            let switch = quiet().pressed(is_on).unavailable(toggle.is_none());
             ("of-button", switch.on(on(&toggle)).text(label.clone()))
         }
         Widget::Choice(options) => {
@@ -37,25 +52,14 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
             let options = options.into_iter().map(option);
             (
                 "labelled",
-                html! { <>{ name }<div class="choices" role="group" aria-label={label.clone()}>{ for options }</div></> },
+                html! { <>{ name }<div class="choices" role="group" aria-label={label.clone()} aria-describedby={hint_id.clone()}>{ for options }</div></> },
             )
         }
         Widget::Stepper { value, less, more, set } => {
-            let step = |word: &str, sign: &'static str, intent: &Option<Intent>| {
-                let button = button("quiet square", format!("{id}-{word}")).label(format!("{label}: {word}"));
-                button.disabled(intent.is_none()).on(on(intent)).text(sign)
-            };
-            let value = match set {
-                Some(set) => {
-                    let on_set = on_intent.reform(move |text| set(text));
-                    html! { <NameField id={id.clone()} label={label.clone()} {value} {on_set} /> }
-                }
-                None => html! { <output data-testid={id.clone()}>{ value }</output> },
-            };
+            let on_type = set.map(|set| on_intent.reform(move |text| set(text)));
+            let on_intent = on_intent.clone();
             let stepper = html! {
-                <div class="stepper" role="group" aria-label={label.clone()}>
-                    { step("less", "−", &less) }{ value }{ step("more", "+", &more) }
-                </div>
+                <Stepper id={id.clone()} label={label.clone()} hint_id={hint_id.clone()} {value} {less} {more} {on_intent} {on_type} />
             };
             ("labelled", html! { <>{ name }{ stepper }</> })
         }
@@ -87,14 +91,19 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
             };
             ("of-name", html! { <>if has_name { { name } }{ field }</> })
         }
-        Widget::Menu(broker) => {
+        Widget::Menu(target) => {
             let open = context.on_change(move |page, event| {
-                page.layout.menu = Some((MenuKind::Thing(Target::Broker(broker)), under(&event)));
+                page.layout.menu = Some((MenuKind::Thing(target), under(&event)));
             });
             let menu = button("ghost square", id.clone()).label(label.clone()).menu(None);
             ("of-menu", menu.on(open).icon(Icon::More))
         }
     };
     let title = (!hint.is_empty()).then(|| hint.clone());
-    html! { <div key={id.clone()} class={classes!("widget", class)} {title}>{ inner }</div> }
+    html! {
+        <div key={id.clone()} class={classes!("widget", class)} {title}>
+            { inner }
+            if let Some(id) = hint_id { <span {id} hidden=true>{ hint }</span> }
+        </div>
+    }
 }

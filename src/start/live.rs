@@ -60,10 +60,12 @@ pub(super) fn Live() -> Html {
     };
     // The picture is the stage's run, which goes on there with all its controls.
     let open_stage = context.callback(|context, _| {
-        let link = Link {
+        let mut link = Link {
             stage: Some(StageLink::default()),
             ..context.read().playback.link()
         };
+        // Without a moment or an action, the link opens the user's own tab.
+        link.at_us.take_if(|_| link.actions.is_empty());
         if let Ok(fragment) = link.to_fragment() {
             address::push(&format!("{}#{fragment}", crate::browser::home()));
             context.open_address();

@@ -6,7 +6,7 @@ export const STORY = "kafka-in-one-picture keys-and-partitions hot-partition sal
   " ",
 );
 const LESSON = `(${STORY.join("|")})`;
-const FRAGMENT = `#v1;scenario=(${LESSON}|stage)(;(revision|seed|step|at|tab|room)=[\\w.]+)*`;
+const FRAGMENT = `#v1;scenario=(${LESSON}|stage(-\\w+)?)(;(revision|seed|step|at|tab|room)=[\\w.]+)*`;
 /** The addresses that the first module can show, relative to the start page. */
 const EARLY_PLACE = new RegExp(`^(lessons/${LESSON}/)?(index\\.html)?(${FRAGMENT})?$`);
 /** The controls that it serves. A reload loses nothing that they have done. */

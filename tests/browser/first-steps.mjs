@@ -57,13 +57,17 @@ async function play({ lessons, turn, frames }) {
       button.dispatchEvent(new PointerEvent(type, { bubbles: true, pointerType: "touch", detail: 1 }));
   }
   for (const name of "123456789") await Promise.all([wait(frames), key(name)]);
-  for (const tab of ["keys", "failover", "retries"]) {
+  for (const tab of ["keys", "consumers", "failover", "retries"]) {
     for (const id of [`tab-${tab}`, "more-controls", "start-again", "suggestion"]) await press(id, frames);
     const buttons = () => all(".stage-controls .widget:not(.of-menu) button:not([data-testid=compare-fixes])");
-    for (let index = 0; index < buttons().length; index++) await use(buttons()[index], 5);
+    for (let index = 0; index < buttons().length; index++) await use(buttons()[index], 6);
+    // A stepper also acts at once if something else is pressed.
+    await use(all(".stepper button:not([aria-disabled])")[0], 1);
     for (const part of all(".drawing-things rect")) await use(part, 0);
     for (const id of ["suggestion", "next", "next", "back", "undo", "play"]) await press(id, 10);
   }
+  location.hash = "v1;scenario=stage;tab=retries";
+  await wait(10);
 }
 
 /** Takes the first steps in an open page. With the clock of the tests, that takes no longer than the frames do. */

@@ -85,7 +85,6 @@ test("shortcuts work on a Russian and on a French keyboard", async ({ page }) =>
   const CTRL = 2;
   await visit(page, STAGE);
   await id(page, "partitions-more").click();
-  await arrive(page);
   await expect(id(page, "partitions")).toHaveText("4");
   await send(page, { key: "я", code: "KeyZ", modifiers: CTRL });
   await expect(id(page, "partitions")).toHaveText("3");

@@ -1,4 +1,4 @@
-// The stage: three tabs on one run, with the controls in the picture.
+// The stage: four tabs with a run each, with the controls in the picture.
 
 import { measure } from "./slides.mjs";
 import {
@@ -22,14 +22,14 @@ const DESKTOP = { width: 1280, height: 720 };
 /** The headlines after the keys 1 to 9. */
 const HEADLINES = [
   /falls behind, because it gets the hot key book/,
-  /added consumer does not help/,
-  /salt spreads book/,
-  /crashed, so broker \d now leads P0/,
-  /has restarted, and is back in the ISR/,
-  /poison pill blocks P0/,
-  /retry topics lead the pill to the DLQ/,
-  /bug is fixed, but the dead letter still waits/,
-  /redrive copies the dead letter/,
+  /It does not help, because a partition has one reader/,
+  /records of book now go to 3 partitions/,
+  /Broker \d now leads P0/,
+  /still leads P0, with 3 of 3 replicas in sync/,
+  /“poison pill” blocks P0/,
+  /in retry topics.*“poison pill” is in the DLQ/,
+  /bug is fixed, but 1 dead letter still waits/,
+  /“poison pill” is processed/,
 ];
 
 const says = (page, text) => playUntil(page, (expect) => expect(id(page, "caption")).toContainText(text));
@@ -82,7 +82,7 @@ test("a coach builds an example, compares its fixes, and shares them", async ({ 
 
   await page.setViewportSize(DESKTOP);
   await page.getByRole("button", { name: "8 salts" }).click();
-  await says(page, "The salt spreads nike-lebron");
+  await says(page, "The records of nike-lebron now go to");
   await counts(page, "out-of-order", (count) => count > 0);
   const table = await rows.allTextContents();
   await press(page, "share");
@@ -103,7 +103,7 @@ test("a lecturer steps through a failover and a retry with a remote control, and
   await visit(page, STAGE);
   await type(page, "topic-name", "payments");
   await press(page, "present", "tab-failover", "acks-1", "worst-moment");
-  await says(page, /now leads P0, and \d+ acknowledged records? (is|are) lost/);
+  await says(page, /leads P0, but does not have .*: acknowledged, and lost/);
   await press(page, "start-again");
   await page.keyboard.press("4");
   for (const headline of ["runs out", "leaves the ISR", "The controller elects"])
@@ -142,7 +142,7 @@ test("a teacher plays all subjects with the number keys, and the back of the roo
 test("on a phone, the picture has most of the height, and a tap chooses a key", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await visit(page, STAGE);
-  for (const tab of ["retries", "failover", "keys"]) {
+  for (const tab of ["retries", "failover", "consumers", "keys"]) {
     await press(page, `tab-${tab}`);
     expect((await id(page, "canvas").boundingBox()).height, tab).toBeGreaterThanOrEqual(0.6 * 664);
     for (const button of await page.locator(":is(.top, .stage-area) button:visible").all()) {
@@ -151,7 +151,7 @@ test("on a phone, the picture has most of the height, and a tap chooses a key", 
   }
   await press(page, "key-pen", "salts-more");
   await expect(id(page, "key-name-3")).toHaveValue("pen");
-  await says(page, /salt.* pen/);
+  await says(page, /(records|parts) of pen/);
   await press(page, "more-controls");
   await type(page, "add-key", "pen");
   await expect(page.getByText("There is a key pen already.")).toBeVisible();
@@ -168,7 +168,7 @@ test("on a phone, the table of fixes folds when a row is played, so that the pic
   await expect(id(page, "fixes").getByRole("button", { name: "4 salts" })).toHaveAttribute("aria-pressed", "true");
 });
 
-test("a double tap runs one action, and a fault leads to its tab", async ({ page }) => {
+test("a double tap runs one action, and each tab has its own Undo", async ({ page }) => {
   await page.setViewportSize(DESKTOP);
   await visit(page, `${STAGE};tab=keys`);
   await id(page, "suggestion").dblclick();
@@ -176,10 +176,63 @@ test("a double tap runs one action, and a fault leads to its tab", async ({ page
   await press(page, "tab-failover");
   await id(page, "power-1").dblclick();
   await expect(id(page, "power-1")).toHaveText("Start");
-  await playUntil(page, (expect) => expect(id(page, "tab-keys")).toHaveAccessibleName(/^Keys and load ?: /));
-  await press(page, "undo", "undo");
+  await expect(id(page, "power-1")).toHaveAccessibleName("Start broker 1");
+  await press(page, "undo");
+  await expect(id(page, "undo")).toBeDisabled();
+  await press(page, "tab-keys", "undo");
   await expect(id(page, "suggestion")).toHaveText("Make a key hot");
   await expect(id(page, "undo")).toBeDisabled();
+});
+
+test("the tabs keep their runs after a reload, and a link overwrites none", async ({ page }) => {
+  await page.setViewportSize(DESKTOP);
+  await visit(page, STAGE);
+  await type(page, "topic-name", "clicks");
+  await press(page, "suggestion", "tab-failover");
+  await expect(id(page, "topic-name")).toHaveValue("clicks");
+  await press(page, "power-1");
+  await playUntil(page, (expect) => expect(page.url()).toContain("crash:b1"));
+  await page.reload();
+  await arrive(page);
+  await expect(id(page, "power-1")).toHaveText("Start");
+  await expect(id(page, "undo")).toBeEnabled();
+
+  await visit(page, "./#v1;scenario=stage;topic=guest;at=5;tab=failover");
+  await press(page, "power-2", "tab-keys");
+  await expect(id(page, "topic-name")).toHaveValue("guest");
+  await press(page, "start-again");
+  await expect(id(page, "topic-name")).toHaveValue("clicks");
+  await expect(id(page, "suggestion")).toHaveText("Salt it");
+  await press(page, "undo");
+  await expect(id(page, "suggestion")).toHaveText("Make a key hot");
+});
+
+test("a consumer crashes at the worst moment of its commit, also on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await visit(page, "./#v1;scenario=stage;tab=consumers");
+  await press(page, "commit-before");
+  await says(page, "No harm so far");
+  await page.getByRole("button", { name: "Crash consumer 2" }).click();
+  await says(page, /taken over P2.* never processed/);
+  expect(await value(id(page, "counter-never"))).toBeGreaterThan(0);
+  await press(page, "more-controls", "replay");
+  await says(page, "The replay has repeated");
+  expect(await value(id(page, "counter-twice"))).toBe(0);
+  await expectAccessibleEverywhere(page);
+});
+
+test("quick presses on a stepper are one action, and at its limit it keeps the focus", async ({ page }) => {
+  await page.setViewportSize(DESKTOP);
+  await visit(page, "./#v1;scenario=stage-keys;partitions=4;tab=keys");
+  for (let press = 0; press < 4; press++) await id(page, "partitions-more").click();
+  await says(page, "From 4 to 8 partitions");
+  await playUntil(page, (expect) => expect(page.url().match(/@[^;]*/g)).toHaveLength(1));
+
+  await id(page, "partitions-more").focus();
+  for (let press = 0; press < 6; press++) await page.keyboard.press("Enter");
+  await says(page, "From 8 to 12 partitions");
+  await expect(id(page, "partitions-more")).toBeDisabled();
+  await expect(id(page, "partitions-more")).toBeFocused();
 });
 
 test("a double tap on a lesson's Next does not give the answer away", async ({ page }) => {
@@ -203,7 +256,7 @@ test("a link to the empty cluster opens on the tab of its last button", async ({
   await page.keyboard.press("4");
   await says(page, "now leads P0");
   await page.keyboard.press("4");
-  await says(page, "so the controllers lost their majority, and P0 gets no new leader");
+  await says(page, "The controllers have no majority");
   await visit(page, `${EMPTY_CLUSTER.replace("room=flow", "room=brokers")};at=6;@5:crash-leader=crash:b3`);
   await expect(id(page, "tab-failover")).toHaveAttribute("aria-pressed", "true");
 });
@@ -228,9 +281,9 @@ test("Try it yourself opens the stage on the lesson's run, on the tab that fits"
   }
   await visit(page, "./#v1;scenario=hot-partition;step=4");
   await press(page, "lab");
-  for (const name of ["settings", "start-again"]) await expect(id(page, name)).toHaveCount(0);
+  await expect(id(page, "settings")).toHaveCount(0);
   await page.getByRole("button", { name: "Salt it" }).click();
-  await says(page, "The salt spreads book");
+  await says(page, "The records of book now go to");
   await id(page, "lesson").click();
   await expect(id(page, "question")).toBeVisible();
 });

@@ -9,6 +9,9 @@ use std::path::Path;
 use std::{env, fs};
 use toml::de::{DeTable, DeValue};
 
+/// The ids of the stage's tabs begin with this. A tab opens without a wait, so the page contains their files.
+const TAB_PREFIX: &str = "stage-";
+
 type Outcome<T> = Result<T, Box<dyn Error>>;
 /// A function that generates Rust code from a TOML file.
 type Generator = fn(&DeValue) -> Outcome<String>;
@@ -42,10 +45,13 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     for subject in list(index, "subject")? {
         entries.extend(list(subject, "lesson")?);
     }
-    // The stage's run and the empty cluster are built in like lessons, but no subject lists them.
+    // The stage's runs and the empty cluster are built in like lessons, but no subject lists them.
     let stage = field(index, "stage")?;
     let empty = field(index, "empty")?;
+    let tabs = list(index, "stage_tabs")?;
     entries.extend([stage, empty]);
+    entries.extend(&tabs);
+    let tabs = tabs.iter().map(|tab| text(tab, "id")).collect::<Outcome<Vec<_>>>()?;
 
     let mut ids = Vec::new();
     let mut files = String::new();
@@ -56,7 +62,7 @@ fn built_in(index: &DeValue) -> Outcome<String> {
         }
         ids.push(id);
         // The page loads each file when it needs it, so the files are not compiled in.
-        if is_browser()? {
+        if is_browser()? && !id.starts_with(TAB_PREFIX) {
             write!(files, r#"({id:?}, ""),"#)?;
         } else {
             let path = format!(r#"concat!(env!("CARGO_MANIFEST_DIR"), "/../../../scenarios/{id}.toml")"#);
@@ -74,20 +80,23 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     }
 
     Ok(format!(
-        "/// Ids and files of the built-in scenarios, in reading order. In a browser the files are empty.
+        "/// Ids and files of the built-in scenarios, in reading order. In a browser the files of the lessons are empty.
         pub const BUILT_IN: [(&str, &str); {count}] = [{files}];
         /// The question of each scenario, or its title if it has none.
         const QUESTIONS: [&str; {count}] = {questions:?};
         /// Id of a cluster without events or load, for experiments. It is not a lesson.
         pub const EMPTY: &str = {empty:?};
-        /// Id of the run of the stage. It is not a lesson.
+        /// Id of the run that fits all tabs of the stage. It is not a lesson.
         pub const STAGE: &str = {stage:?};
+        /// Ids of the runs of the stage's tabs, in the order of the tabs.
+        pub const STAGE_TABS: [&str; {tab_count}] = {tabs:?};
         /// Id of the lesson that a link opens if it names none.
         pub const DEFAULT: &str = {default:?};
         /// The lessons of the path before an interview, in its order.
         pub const BEFORE_AN_INTERVIEW: [&str; {interview_count}] = {interview:?};",
         count = ids.len(),
         stage = text(stage, "id")?,
+        tab_count = tabs.len(),
         interview_count = interview.len(),
         empty = text(empty, "id")?,
     ))
@@ -169,7 +178,7 @@ fn earlier_revisions(lock: &DeValue) -> Outcome<String> {
             let namesake = |name| Some(latest_names.iter().position(|latest| *latest == name)? + 1);
             let namesakes: Vec<Option<usize>> = step_names(revision)?.into_iter().map(namesake).collect();
             // The worker needs the challenges, and cannot load a file.
-            let file = if is_browser()? && revision.get("challenge").is_none() {
+            let file = if is_browser()? && revision.get("challenge").is_none() && !id.starts_with(TAB_PREFIX) {
                 r#""""#.to_owned()
             } else {
                 format!(

@@ -103,7 +103,7 @@ impl PageState {
             }
         }
 
-        if changed.topic {
+        if changed.topic || (changed.tab && changed.run) {
             // Clear the selections that refer to partitions and keys of the previous topic.
             self.reset_for_new_focus();
             self.layout.record = None;

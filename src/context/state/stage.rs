@@ -5,6 +5,7 @@ use super::PageState;
 use crate::store;
 use partitura_lesson::is_free_mode;
 use partitura_run::controls::stage::StageLink;
+use partitura_run::plan::stored_tabs::StoredTabs;
 use partitura_run::playback::Mode;
 use partitura_store::Preferences;
 
@@ -67,6 +68,13 @@ impl PageState {
             self.playback.enter_workbench();
         }
         self.follow_tab();
+    }
+
+    /// Keeps what the user has done on the stage's tabs in the browser.
+    pub(in crate::context) fn store_tabs(&self) {
+        if self.playback.has_own_tab() && self.is_touched && !self.layout.is_embedded {
+            store::change(|tabs: &mut StoredTabs| self.playback.store_tabs(tabs));
+        }
     }
 
     /// Opens the view of the open tab, if the run is on the stage.

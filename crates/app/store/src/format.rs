@@ -4,6 +4,7 @@ use crate::{ChallengeDesigns, ContinueLink, FinishedLessons, Preferences, Recent
 use partitura_exam::{Homework, MockInterview, OnCallMemory};
 use partitura_lesson::Drafts;
 use partitura_lesson::practice::{OpenRound, PracticeMemory, SavedGuesses};
+use partitura_run::plan::stored_tabs::StoredTabs;
 
 /// What the user loses with an entry. The variants are in ascending order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,6 +95,7 @@ formats! {
     PracticeMemory = "practice", "flashcards", Progress;
     OnCallMemory = "on-call", "on-call practice", Progress;
     Option<ContinueLink> = "open", "last open lesson", Preference;
+    StoredTabs = "stage", "runs on the stage", Preference;
     RecentFiles = "files", "recent files", Preference;
     Preferences = "preferences", "preferences", Preference;
 }

@@ -6,7 +6,7 @@
 use crate::{Revision, Scenario, Text};
 use std::sync::OnceLock;
 
-// `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY`, `STAGE` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
+// `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY`, `STAGE`, `STAGE_TABS` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// The lessons that tell one story about a shop: the first lesson, and the five core subjects. The path before an
@@ -24,7 +24,13 @@ static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; 
 /// Whether the scenario `id` is one of the free mode, and not a lesson.
 #[must_use]
 pub fn is_free_mode(id: &str) -> bool {
-    id == STAGE || id == EMPTY
+    is_of_stage(id) || id == EMPTY
+}
+
+/// Whether the scenario `id` is made for the stage.
+#[must_use]
+pub fn is_of_stage(id: &str) -> bool {
+    id == STAGE || STAGE_TABS.contains(&id)
 }
 
 fn index_of(id: &str) -> Option<usize> {

@@ -42,7 +42,8 @@ pub use action_answer::ANSWER_DELAY_US;
 pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use basis::{Basis, Evidence};
 pub use built_in::{
-    BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, DEFAULT, EMPTY, STAGE, STORY, is_free_mode, question_of,
+    BEFORE_AN_INTERVIEW, BUILT_IN, CORE_LESSONS, DEFAULT, EMPTY, STAGE, STAGE_TABS, STORY, is_free_mode, is_of_stage,
+    question_of,
 };
 pub use checkpoint::Checkpoint;
 pub use clip::MIN_VIEWING_US;

@@ -182,7 +182,8 @@ impl Run {
         }
     }
 
-    /// Advances the run by one slice, or up to the next action, keyframe or sample of the lag. Returns whether it is at `target`.
+    /// Advances the run by one slice, or up to the next action, keyframe, sample of the lag or check for milestones.
+    /// Returns whether it is at `target`.
     fn run_slice(&mut self, target: Micros) -> bool {
         // A run that follows a server cannot go beyond the inputs that it has received.
         let target = target.min(self.horizon_us());
@@ -191,7 +192,8 @@ impl Run {
         let stop = self.next_action().map_or(target, |at| at.min(target));
         let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
         let lag_due_us = self.projections.history.lag_due_us().max(self.now());
-        let stop = stop.min(lag_due_us);
+        let check_due_us = self.check_due_us();
+        let stop = stop.min(lag_due_us).min(check_due_us.unwrap_or(stop));
         let is_at_stop = self.world.run_some(stop, SLICE);
         // On reaching a keyframe, the run shares records with it, so that they are in memory only once. The counts of
         // executed actions (`done`) must match, because this run may not have executed those of that moment yet.
@@ -210,6 +212,10 @@ impl Run {
             let lags = self.focus().committed_lags(ConsumerRole::Main);
             let lag = lags.map(OffsetSpan::offsets).sum();
             self.projections.history.lag(stop, lag);
+        }
+
+        if Some(stop) == check_due_us {
+            self.check_state();
         }
 
         // An action can make more inputs due, and another action may follow in the same microsecond.
@@ -482,18 +488,6 @@ impl Run {
         }
         self.done += 1;
         true
-    }
-
-    /// Executes an action, and notes it as the last one.
-    fn execute(&mut self, action: &Action) {
-        // This only cancels the rest of the scenario's script, and must not replace the user's last action.
-        if action.command == Command::HoldScript {
-            return self.world.command(&action.command);
-        }
-        let earlier = self.projections.last_action.take();
-        let pending = self.before_action(action, earlier);
-        self.world.command(&action.command);
-        self.projections.last_action = Some(self.after_action(action, pending));
     }
 }
 

@@ -2,7 +2,7 @@
 //! one step; only the picture separates them, in the holds before that step.
 
 use partitura_engine::observe::ClusterView;
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::milestone::{About, MilestoneStep};
 use partitura_run::time::holds::Hold;
 
 /// Changes `view` so that it shows the milestones up to that of `hold`.
@@ -18,7 +18,7 @@ pub(crate) fn show_milestones(view: &mut ClusterView, hold: &Hold) {
     for broker in view.brokers.iter_mut().filter(|broker| broker.id == failed) {
         broker.unfenced = false;
     }
-    if hold.milestone.kind >= MilestoneKind::IsrShrunk
+    if hold.step >= MilestoneStep::IsrShrunk
         && let Some(partition) = view.partitions.get_mut(usize::from(partition))
     {
         partition.isr.retain(|broker| *broker != failed);

@@ -76,6 +76,10 @@ pub enum Intent {
     CompareAcks,
     /// Cuts a broker off from the others, and kills it a moment later. No setting changes.
     CrashAtWorstMoment(BrokerId),
+    /// Kills a consumer of the shown group at the worst moment for its commits.
+    CrashConsumer(u8),
+    /// Stops the shown group, resets its offsets by a few records, and starts it.
+    Replay,
     /// Pauses at that moment.
     GoTo(Micros),
     /// Returns to the present of a run with real clients, and follows it again. Applies only to such live runs.

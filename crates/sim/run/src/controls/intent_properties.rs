@@ -170,6 +170,8 @@ impl Intent {
                 is_drag: change.is_of_slider(),
                 ..Properties::undoable(change.description())
             },
+            Self::CrashConsumer(number) => Properties::undoable(format!("the crash of consumer {number}")),
+            Self::Replay => Properties::undoable("the replay"),
             Self::PlayFix(fix) => Properties::undoable(format!("the fix “{}”", fix.row())),
 
             // Two runs.

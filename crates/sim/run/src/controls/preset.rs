@@ -91,8 +91,9 @@ impl Preset {
     /// Returns the preset that a newcomer on `tab` should try next: the remedy for a trouble, or else a trouble.
     pub fn suggested(run: &Run, tab: StageTab) -> Option<Self> {
         let in_order: &[Self] = match tab {
-            StageTab::Keys if run.focus().key_rule().spreads() => &[Self::Salt, Self::CrashLeader],
+            StageTab::Keys if run.focus().key_rule().spreads() => &[Self::Salt],
             StageTab::Keys => &[Self::Salt, Self::HotKey],
+            StageTab::Consumers => &[],
             StageTab::Failover => &[Self::RestartBroker, Self::CrashLeader],
             StageTab::Retries => &[Self::RetryTopics, Self::FixBug, Self::Redrive, Self::PoisonPill],
         };
@@ -123,13 +124,29 @@ impl Preset {
         self.is_due(run) && self.actions(run).is_ok_and(works)
     }
 
+    /// Says what to do first, for a run that is not in the state that the button is for.
+    pub(crate) fn advice(self) -> &'static str {
+        match self {
+            Self::HotKey => "A hot key needs a producer, and one is enough. Salt it, or start again.",
+            Self::AddConsumer => "The group has as many consumers as it can have. Remove one first.",
+            Self::Salt => "No plain key is hot. Make a key hot first.",
+            Self::CrashLeader => "Two brokers are down already. Restart them first.",
+            Self::RestartBroker => "No broker is down. Crash the leader first.",
+            Self::PoisonPill => "A poison pill needs a consumer, and one is enough. Fix the bug first.",
+            Self::RetryTopics => "No record needs new retry topics. Send a poison pill first.",
+            Self::FixBug => "There is no bug to fix. Send a poison pill first.",
+            Self::Redrive => "The DLQ has nothing to redrive. Send a poison pill, and add retry topics.",
+        }
+    }
+
     /// Whether the run is in the state that the button is for.
-    fn is_due(self, run: &Run) -> bool {
+    pub(crate) fn is_due(self, run: &Run) -> bool {
         let focus = run.focus();
         let is_plain = |key| *focus.key_rule().of_subject(focus.dictionary().key_text(key)) == KeyRule::Subject;
         let is_skewed = |percent| percent > 50 || matches!(focus.distribution(), KeyDistribution::Hot { .. });
-        let is_hot = busiest_key(focus)
-            .is_some_and(|(key, percent)| is_skewed(percent) && is_plain(key) && focus.keys().len() > 1);
+        let is_hot = busiest_key(focus).is_some_and(|(key, percent)| {
+            (is_skewed(percent) || run.is_hot(key)) && is_plain(key) && focus.keys().len() > 1
+        });
         let has_producers = focus.topic().producers > 0;
         // The bug is that the consumers fail on some records, the poison pills.
         let has_bug = || run.value(Setting::POISON) != "none";

@@ -31,6 +31,8 @@ pub enum ActionOrigin {
     Control,
     /// The menu entry *Crash at the worst moment*, which has several commands.
     WorstMoment,
+    /// The button *Replay*, which stops a group, resets its offsets, and starts it.
+    Replay,
     /// The same press as the action before it, which has several commands.
     Continued,
     /// Any other menu entry, a control of the stage, a setting or the console. Also an action in a link that names no origin.
@@ -56,6 +58,7 @@ impl ActionOrigin {
             Self::Answer { step, choice } => Some(format!("step-{}-answer-{}", step + 1, choice + 1)),
             Self::Control => Some("control".to_owned()),
             Self::WorstMoment => Some("worst-moment".to_owned()),
+            Self::Replay => Some("replay".to_owned()),
             Self::Continued => Some("and".to_owned()),
             Self::Menu => None,
         }
@@ -66,7 +69,7 @@ impl ActionOrigin {
         let buttons = Preset::ALL.map(Self::Button);
         let mut named = buttons
             .into_iter()
-            .chain([Self::Control, Self::WorstMoment, Self::Continued]);
+            .chain([Self::Control, Self::WorstMoment, Self::Replay, Self::Continued]);
         if let Some(origin) = named.find(|origin| origin.link_name().as_deref() == Some(name)) {
             return Ok(origin);
         }
@@ -95,6 +98,7 @@ mod tests {
             ActionOrigin::Answer { step: 1, choice: 0 },
             ActionOrigin::Control,
             ActionOrigin::WorstMoment,
+            ActionOrigin::Replay,
             ActionOrigin::Continued,
             ActionOrigin::Menu,
         ];

@@ -2,9 +2,10 @@
 
 use crate::Plan;
 use crate::controls::preset::PROCESSING_MS;
+use crate::controls::stage::StageTab;
 use crate::plan::link::Link;
 use partitura_engine::setup::{ScopedSetting, Setting};
-use partitura_lesson::{EMPTY, is_free_mode};
+use partitura_lesson::{EMPTY, STAGE, is_free_mode};
 
 /// The link to the free mode that the start page and the menus use, without its `#`.
 pub const FREE_MODE: &str = "v1;scenario=stage;room=flow";
@@ -20,6 +21,21 @@ impl Link {
     /// Whether the link opens the free mode, rather than another scenario, a file or a task.
     pub fn is_free_mode(&self) -> bool {
         is_free_mode(&self.scenario) && self.origin.is_none()
+    }
+
+    /// Returns the tab of the stage that the link opens, if it says nothing about the run.
+    pub fn bare_tab(&self) -> Option<StageTab> {
+        let stage = self.stage.unwrap_or_default();
+        let is_bare = || {
+            let (view_id, stage) = (self.view_id, self.stage);
+            *self
+                == Self {
+                    view_id,
+                    stage,
+                    ..Self::from_scenario(&self.lesson())
+                }
+        };
+        (self.scenario == STAGE && stage.fixes_us.is_none() && is_bare()).then_some(stage.tab)
     }
 }
 

@@ -8,3 +8,4 @@ pub mod handout;
 pub mod link;
 pub mod live_change;
 pub(crate) mod scripted;
+pub mod stored_tabs;

@@ -43,7 +43,7 @@ impl Playback {
                 return IntentOutcome::Done;
             }
             match live_commands(self.run().focus(), &[(setting, value)]) {
-                Ok(Some(commands)) => return self.act(&commands, ActionOrigin::Menu),
+                Ok(Some(commands)) => return self.redeploy(&commands),
                 // The value needs a new run.
                 Ok(None) => {}
                 Err(problem) => {
@@ -59,6 +59,23 @@ impl Playback {
             self.await_result(&command);
         }
         outcome
+    }
+
+    /// Executes the commands of a setting. If that starts a consumer that is down, says so, unless the stage's headline does.
+    fn redeploy(&mut self, commands: &[Command]) -> IntentOutcome {
+        let restarts_group = commands
+            .iter()
+            .any(|command| matches!(command, Command::RedeployConsumers(_)));
+        let revived = self
+            .run()
+            .revived_by_redeployment()
+            .filter(|_| restarts_group && !self.mode.is_stage());
+        match (self.act(commands, ActionOrigin::Menu), revived) {
+            (IntentOutcome::Done, Some(number)) => {
+                IntentOutcome::Said(format!("The redeployment starts consumer {number}, too."))
+            }
+            (outcome, _) => outcome,
+        }
     }
 
     /// Finishes the seek of a continuous run. An action on the way there would change what the user has seen.

@@ -26,6 +26,7 @@ impl Playback {
         // Stop playing ahead, both for keyframes and for the result of the last change.
         self.scouts = false;
         self.outlook = None;
+        self.drop_waiting_tabs();
         for (_, run) in self.runs.iter_mut() {
             let after_now = run.now() + 1;
             run.travel.forget_keyframes_from(after_now);

@@ -1,7 +1,7 @@
 //! What an intent has led to, so that the page can follow without knowing the intent.
 
 use super::Playback;
-use partitura_lesson::ViewId;
+use crate::controls::stage::StageTab;
 
 /// The result of [`Playback::execute`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Changed {
     pub step: bool,
     /// Whether another topic is shown.
     pub topic: bool,
-    /// Whether the stage's tab has another view.
+    /// Whether another tab of the stage is open.
     pub tab: bool,
 }
 
@@ -41,7 +41,7 @@ pub(super) struct Snapshot {
     step: usize,
     is_asking: bool,
     topic: String,
-    stage_view: ViewId,
+    tab: StageTab,
 }
 
 impl Snapshot {
@@ -51,7 +51,7 @@ impl Snapshot {
             step: playback.step,
             is_asking: playback.is_asking(),
             topic: playback.run().focus().topic().name.clone(),
-            stage_view: playback.stage_view(),
+            tab: playback.stage_tab(),
         }
     }
 
@@ -60,7 +60,7 @@ impl Snapshot {
             run: self.replacements != before.replacements,
             step: self.step != before.step || self.is_asking != before.is_asking,
             topic: self.topic != before.topic,
-            tab: self.stage_view != before.stage_view,
+            tab: self.tab != before.tab,
         }
     }
 }
@@ -70,7 +70,7 @@ mod tests {
     use super::*;
     use crate::Run;
     use crate::controls::intent::{Intent, UndoDirection};
-    use crate::controls::stage::{Fix, StageTab};
+    use crate::controls::stage::Fix;
     use crate::plan::link::Link;
     use partitura_engine::base::{BrokerId, SECOND};
     use partitura_engine::setup::Setting;

@@ -9,8 +9,10 @@ mod branch;
 mod control;
 mod execution;
 mod following;
+mod group;
 mod lesson;
 mod live;
+mod milestones;
 mod mode;
 mod preset;
 mod replacing;
@@ -18,6 +20,7 @@ mod restore;
 mod search;
 mod sides;
 mod stage;
+mod tabs;
 mod time;
 mod topics;
 mod undo;
@@ -65,6 +68,8 @@ pub struct Playback {
     guesses: Vec<Guess>,
     control: control::ControlState,
     stage: stage::StageState,
+    /// `None` if the page has given it no tabs. The run then stays the same on all of them.
+    tabs: Option<Box<tabs::Tabs>>,
     /// Whether the lesson's summary is shown, after its last step.
     is_at_summary: bool,
     /// The skipped wait that is currently announced, as in `8 seconds later`.
@@ -172,6 +177,7 @@ impl Playback {
             guesses: Vec::new(),
             control: control::ControlState::default(),
             stage: stage::StageState::default(),
+            tabs: None,
             is_at_summary: false,
             later: None,
             waits: Vec::new(),
@@ -345,6 +351,7 @@ impl Playback {
         if let Mode::Live(_) = self.mode {
             return self.carry_out_live(intent, properties.live);
         }
+        self.note_names();
         // This also records the intent for undo.
         let outcome = self.carry_out_and_keep(intent, properties);
         // A comparison needs the workbench. This is checked after every intent, because undo and redo can start one,
@@ -409,7 +416,13 @@ impl Playback {
             Intent::GoToStep(step) => self.turn_to(step),
             Intent::Set(setting, value) => return self.change_setting(setting, &value),
             Intent::SetSeed(value) => return self.set(None, &value, self.on()),
-            Intent::Act(command) => return self.act(&[command], ActionOrigin::Menu),
+            Intent::Act(command) => {
+                let outcome = self.act(&[command], ActionOrigin::Menu);
+                if self.mode.is_stage() && outcome == IntentOutcome::Done {
+                    self.play_on();
+                }
+                return outcome;
+            }
             Intent::Show(selection) => {
                 self.show(&selection);
                 self.arrive_soon();
@@ -419,11 +432,7 @@ impl Playback {
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::Try(preset) => return self.try_out(preset),
             Intent::Adjust(change) => return self.adjust(&change),
-            Intent::OpenTab(tab) => {
-                self.stage.tab = Some(tab);
-                self.pause_at = None;
-                self.reset_lookahead();
-            }
+            Intent::OpenTab(tab) => self.open_tab(tab),
             Intent::ChooseKey(index) => self.stage.key = Some(index),
             Intent::CompareFixes(is_open) => self.stage.fixes_us = is_open.then(|| self.moment()),
             Intent::PlayFix(fix) => return self.play_fix(fix),
@@ -433,6 +442,8 @@ impl Playback {
                     .crash_at_worst_moment(broker)
                     .unwrap_or_else(IntentOutcome::Refused);
             }
+            Intent::CrashConsumer(number) => return self.crash_consumer(number).unwrap_or_else(IntentOutcome::Refused),
+            Intent::Replay => return self.replay().unwrap_or_else(IntentOutcome::Refused),
             // Only a live run has a present, and `carry_out_live` handles its intents.
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),

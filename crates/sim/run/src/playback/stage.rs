@@ -1,15 +1,16 @@
-//! The stage: its tabs, its controls, and its steps from one milestone to the next.
+//! The stage: its tabs and its controls.
 
 use super::{IntentOutcome, Playback};
 use crate::controls::preset::READY_US;
-use crate::controls::stage::{Effect, Fix, KeyChange, KeyLoad, MilestoneStop, StageChange, StageLink, StageTab};
+use crate::controls::stage::{Effect, Fix, KeyChange, KeyLoad, StageChange, StageLink, StageTab};
+use crate::time::stops::MilestoneStop;
 use crate::{ActionOrigin, Plan, Sides};
-use partitura_engine::base::{Micros, SECOND};
+use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_lesson::ViewId;
 
 /// What the user has chosen on the stage.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct StageState {
     /// `None` until the user has chosen one, or has pressed a button of one.
     pub(super) tab: Option<StageTab>,
@@ -20,7 +21,7 @@ pub(super) struct StageState {
     /// Whether a link has opened the stage, and the run has yet to arrive at its moment.
     pub(super) is_linked: bool,
     /// The milestone that the last step has led to.
-    stop: Option<MilestoneStop>,
+    pub(super) stop: Option<MilestoneStop>,
 }
 
 impl Playback {
@@ -31,7 +32,12 @@ impl Playback {
             ActionOrigin::Button(preset) if action.at_us <= self.moment() => Some(preset.tab()),
             _ => None,
         });
-        if let Some(tab) = self.stage.tab.or(of_button) {
+        if let Some(tab) = self
+            .stage
+            .tab
+            .or(StageTab::of_scenario(&self.run().scenario().id))
+            .or(of_button)
+        {
             return tab;
         }
         let group = self.run().focus().group();
@@ -76,6 +82,9 @@ impl Playback {
 
     /// Enters the stage as `link` describes it.
     pub fn open_stage(&mut self, link: StageLink) {
+        if link.tab != self.stage_tab() {
+            self.become_guest();
+        }
         self.stage.tab = Some(link.tab);
         self.stage.fixes_us = link.fixes_us;
         self.stage.is_linked = true;
@@ -102,10 +111,15 @@ impl Playback {
             _ => {}
         }
         if !matches!(change, StageChange::Send(_)) {
-            self.pause_at = None;
-            self.set_playing(true);
+            self.play_on();
         }
         outcome
+    }
+
+    /// Plays without a pause ahead, so that what the user has done shows.
+    pub(super) fn play_on(&mut self) {
+        self.pause_at = None;
+        self.set_playing(true);
     }
 
     fn start_again(&mut self, plan: Plan, change: &StageChange) -> IntentOutcome {
@@ -115,7 +129,7 @@ impl Playback {
         self.go_to(READY_US, true);
         self.arrive_soon();
         let text = match change {
-            StageChange::StartAgain(_) => "This is a new run, with your names. Undo brings the old one back.",
+            StageChange::StartAgain => "This is a new run, with your names. Undo brings the old one back.",
             _ => "Kafka cannot change that while it runs, so this is a new run. Undo brings the old one back.",
         };
         IntentOutcome::Said(text.to_owned())
@@ -155,88 +169,5 @@ impl Playback {
         }
         self.pause_at = Some(at_us + Fix::PLAYED_US);
         outcome
-    }
-
-    /// The milestone at which the stage has stopped, until the run goes on or is changed.
-    pub fn reached_milestone(&self) -> Option<MilestoneStop> {
-        let stop = self.stage.stop.filter(|stop| stop.at_us == self.now())?;
-        let has_acted = self
-            .run()
-            .plan()
-            .actions
-            .iter()
-            .any(|action| action.at_us == stop.at_us);
-        (self.mode.is_stage() && !has_acted).then_some(stop)
-    }
-
-    /// Plays to the next milestone, and stops there. A press on the way there arrives at once.
-    pub(super) fn next_milestone(&mut self) -> IntentOutcome {
-        /// Longer than the longest backoff of the stage, and than Kafka's default session of a broker.
-        const HORIZON_US: Micros = 40 * SECOND;
-        self.reach_moment();
-        if let Some(stop) = self
-            .stage
-            .stop
-            .filter(|stop| self.pause_at == Some(stop.at_us) && self.is_playing())
-        {
-            self.stop_at(stop);
-            return IntentOutcome::Done;
-        }
-        let now = self.now();
-        let Some(stop) = self.stops_within(HORIZON_US).into_iter().find(|stop| stop.at_us > now) else {
-            let first = match self.stage_tab() {
-                StageTab::Keys => "Salt a key",
-                StageTab::Failover => "Send a record or crash the leader",
-                StageTab::Retries => "Send a record",
-            };
-            return IntentOutcome::Said(format!("Nothing is under way. {first}, and step through what follows."));
-        };
-        self.stage.stop = Some(stop);
-        self.pause_at = Some(stop.at_us);
-        self.set_playing(true);
-        IntentOutcome::Done
-    }
-
-    /// Goes back to the milestone before this moment, or to the last action if that is later.
-    pub(super) fn previous_milestone(&mut self) -> IntentOutcome {
-        self.reach_moment();
-        let now = self.now();
-        // A hold comes before its event, so the run does not know the milestones of this very moment yet.
-        let stop = self.stops_within(1).into_iter().rfind(|stop| stop.at_us < now);
-        let action_us = self
-            .run()
-            .plan()
-            .actions
-            .iter()
-            .map(|action| action.at_us)
-            .rfind(|at_us| *at_us < now);
-        match (stop, action_us) {
-            (Some(stop), _) if Some(stop.at_us) >= action_us => self.stop_at(stop),
-            (_, Some(at_us)) => self.jump(at_us),
-            (_, None) => return IntentOutcome::Said("There is no milestone before this moment.".to_owned()),
-        }
-        IntentOutcome::Done
-    }
-
-    fn stop_at(&mut self, stop: MilestoneStop) {
-        self.stage.stop = Some(stop);
-        self.jump(stop.at_us);
-    }
-
-    /// Plays a clone of the run until it has a stop after this moment, or for about `horizon_us`. Returns all its stops.
-    fn stops_within(&mut self, horizon_us: Micros) -> Vec<MilestoneStop> {
-        const STRIDE_US: Micros = 100_000;
-        /// Ends the search in a run with very many records after a few frames' time.
-        const MAX_SLICES: u32 = 2_000;
-        let (tab, now) = (self.stage_tab(), self.now());
-        let mut ahead = self.runs.left.fork();
-        let mut slices = 0..MAX_SLICES;
-        loop {
-            let has_arrived = ahead.advance_to(ahead.now() + STRIDE_US, || slices.next().is_some());
-            let stops = MilestoneStop::all(&ahead, tab);
-            if !has_arrived || ahead.now() > now + horizon_us || stops.iter().any(|stop| stop.at_us > now) {
-                return stops;
-            }
-        }
     }
 }

@@ -8,6 +8,7 @@ use super::{IntentOutcome, Playback};
 use crate::controls::guess::Guess;
 use crate::controls::intent::{Intent, UndoDirection};
 use crate::controls::intent_properties::{BranchEffect, IntentProperties};
+use crate::plan::stored_tabs::EarlierRun;
 use crate::{Plan, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -41,6 +42,35 @@ impl Playback {
     /// Clears the undo and redo stacks, for changes that the page has made rather than the user.
     pub fn forget_versions(&mut self) {
         self.versions = Default::default();
+    }
+
+    /// Whether the user has changed the run, even if that was undone.
+    pub(super) fn has_versions(&self) -> bool {
+        self.versions.iter().any(|stack| !stack.is_empty())
+    }
+
+    /// The runs that undo leads to, the newest first.
+    pub(super) fn earlier_runs(&self) -> Vec<EarlierRun> {
+        let earlier = |version: &Version| EarlierRun {
+            change: version.change.clone(),
+            plan: version.run.plans.left.clone(),
+            at_us: version.at_us,
+        };
+        self.versions[UndoDirection::Undo as usize]
+            .iter()
+            .rev()
+            .map(earlier)
+            .collect()
+    }
+
+    /// Makes `runs`, the newest first, those that undo leads to.
+    pub(super) fn restore_undo(&mut self, runs: Vec<EarlierRun>) {
+        let version = |EarlierRun { change, plan, at_us }| {
+            let mut version = self.version(change);
+            version.run.plans = Sides::alone(plan);
+            Version { at_us, ..version }
+        };
+        self.versions[UndoDirection::Undo as usize] = runs.into_iter().rev().map(version).collect();
     }
 
     /// Carries out an intent, and records it for undo if it changes the run or answers a question.
@@ -169,7 +199,7 @@ impl Playback {
             control: self.control.used.clone(),
             is_of_control: false,
             branches: self.branches.clone(),
-            stage: self.stage,
+            stage: self.stage.clone(),
         }
     }
 }

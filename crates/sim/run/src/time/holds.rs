@@ -3,7 +3,7 @@
 //! A hold is a sliver of virtual time that takes a second on the screen. It ends with its event. So the headline and the
 //! counters wait with it, and the trace stays as it is. The holds of a new salt follow the command that brings it.
 
-use crate::derived::projections::milestones::{Milestone, MilestoneKind};
+use crate::derived::milestone::{Milestone, MilestoneStep};
 use partitura_engine::base::Micros;
 
 /// The virtual time that a hold takes. It is shorter than any message, and long enough to be cut into frames.
@@ -12,10 +12,12 @@ pub(crate) const HOLD_US: Micros = 100;
 const HOLD_MS: u64 = 1_000;
 
 /// The moment at which the picture shows a milestone.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hold {
     #[allow(missing_docs)] // Plain data.
     pub milestone: Milestone,
+    /// The step that the milestone is.
+    pub step: MilestoneStep,
     /// Since when the picture shows the hold. That is before its start if it follows another hold of its failover.
     shown_us: Micros,
     start_us: Micros,
@@ -39,10 +41,13 @@ pub(crate) struct Holds(Vec<Hold>);
 impl Holds {
     /// Gives a hold to each of the `milestones`, one after the other from `start_us` on.
     pub(crate) fn add(&mut self, milestones: &[Milestone], start_us: Micros) {
-        self.0.extend((0..).zip(milestones).map(|(index, &milestone)| Hold {
-            milestone,
-            shown_us: start_us + index * HOLD_US,
-            start_us: start_us + index * HOLD_US,
+        self.0.extend((0..).zip(milestones).filter_map(|(index, milestone)| {
+            Some(Hold {
+                milestone: milestone.clone(),
+                step: milestone.step()?,
+                shown_us: start_us + index * HOLD_US,
+                start_us: start_us + index * HOLD_US,
+            })
         }));
     }
 
@@ -67,9 +72,9 @@ impl Holds {
     /// The hold at `now`.
     pub(crate) fn at(&self, now: Micros) -> Option<Hold> {
         // The producer learns only a moment later that its records are stored, so its buffer would be seen full again.
-        let lingers = |hold: &Hold| hold.milestone.kind == MilestoneKind::BufferSent && now == hold.end_us();
+        let lingers = |hold: &Hold| hold.step == MilestoneStep::BufferSent && now == hold.end_us();
         let is_shown = |hold: &&Hold| (hold.shown_us..hold.end_us()).contains(&now) || lingers(hold);
-        self.0.iter().find(is_shown).copied()
+        self.0.iter().find(is_shown).cloned()
     }
 
     /// Returns how far the run may go in a step from `now` to `target`, which it would take at `permille` of real time.

@@ -3,7 +3,8 @@
 //! An event that comes too soon after the one before it slows the run down, until the tile has had time to travel.
 
 use crate::Run;
-use crate::derived::projections::milestones::{Milestone, MilestoneKind, entry_at};
+use crate::derived::milestone::{Milestone, MilestoneStep};
+use crate::derived::projections::milestones::entry_at;
 use crate::derived::projections::traffic::{RecordId, RouteKey};
 use crate::time::holds::HOLD_US;
 use partitura_engine::apps::application::ConsumerRole;
@@ -79,9 +80,9 @@ impl Leg {
     }
 
     /// Returns the milestone for which the tile is held at `now`.
-    pub fn held_at(&self, now: Micros) -> Option<MilestoneKind> {
+    pub fn held_at(&self, now: Micros) -> Option<MilestoneStep> {
         let index = now.checked_sub(self.time.end)? / HOLD_US;
-        Some(self.held.get(usize::try_from(index).ok()?)?.kind)
+        self.held.get(usize::try_from(index).ok()?)?.step()
     }
 
     /// Returns the share of the way that lies behind the tile at `now`, from 0 to 1.
@@ -157,13 +158,13 @@ impl Legs {
                 Stop::Consumer => {
                     // Where no record can fail, a success is no news.
                     let can_fail = self.shows_attempts || ahead.focus().group().application.forwards_records();
-                    let is_news = |milestone: &Milestone| match milestone.kind {
-                        MilestoneKind::Failed => true,
-                        MilestoneKind::Processed => can_fail,
+                    let is_news = |milestone: &Milestone| match milestone.step() {
+                        Some(MilestoneStep::Failed) => true,
+                        Some(MilestoneStep::Processed) => can_fail,
                         _ => false,
                     };
                     let result = milestones.iter().find(|one| one.at_us == event.at && is_news(one));
-                    leg.held.extend(result);
+                    leg.held.extend(result.cloned());
                     leg.time.end -= HOLD_US * leg.held.len() as u64;
                 }
                 _ => {}
@@ -192,7 +193,10 @@ impl Legs {
         if let Some(last) = self.all.iter().rfind(|last| last.record == leg.record) {
             // A second fetch of a record is not shown. An attempt in place may be, until the record has failed too often.
             let attempts = self.all.iter().filter(|earlier| earlier.repeats(&leg)).count();
-            let succeeds = leg.held.iter().any(|held| held.kind == MilestoneKind::Processed);
+            let succeeds = leg
+                .held
+                .iter()
+                .any(|held| held.step() == Some(MilestoneStep::Processed));
             let is_new_attempt = self.shows_attempts && leg.held != last.held && (succeeds || attempts < MAX_ATTEMPTS);
             if last.repeats(&leg) && last.offset == leg.offset && !is_new_attempt {
                 return;
@@ -219,9 +223,13 @@ impl Legs {
 /// Returns the leg into the hash that comes before the leg `to_log`. `None` for a record without a key, and if there is no
 /// time for it after `now`.
 fn leg_to_hash(to_log: &Leg, milestones: &[Milestone], now: Micros) -> Option<Leg> {
-    let is_of_hash =
-        |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Hashed | MilestoneKind::Partitioned);
-    let held = Vec::from_iter(milestones.iter().filter(is_of_hash).take(2).copied());
+    let is_of_hash = |milestone: &&Milestone| {
+        matches!(
+            milestone.step(),
+            Some(MilestoneStep::Hashed | MilestoneStep::Partitioned)
+        )
+    };
+    let held = Vec::from_iter(milestones.iter().filter(is_of_hash).take(2).cloned());
     let held_us = HOLD_US * held.len() as u64;
     // A record that the user sends is hashed at once, so its tile is held a little later.
     let end_us = held.first()?.at_us.saturating_sub(held_us).max(now + HOLD_US);

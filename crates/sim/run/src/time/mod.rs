@@ -14,4 +14,5 @@ pub(crate) mod player;
 pub mod redraw;
 pub(crate) mod span;
 pub mod speed;
+pub mod stops;
 pub(crate) mod travel;

@@ -3,7 +3,7 @@
 use super::Sheet;
 use crate::palette::record_of;
 use partitura_draw::{Point, Rect, Schedule, Tile, TileId, Timing, Travel, Verdict, around};
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use partitura_run::derived::projections::traffic::{RecordId, RouteKey};
 use partitura_run::time::legs::{Leg, Stop};
 
@@ -46,8 +46,8 @@ impl<'r> Sheet<'r> {
         let [w, h] = [goal.w, goal.h].map(|side| side.min(MAX_SIDE_EMS * self.font));
         let mut tile = self.keyed_tile(leg.record, FOLLOWED, around(goal.centre(), w, h), shows_key);
         tile.verdict = match leg.held_at(self.now) {
-            Some(MilestoneKind::Failed) => Some(Verdict::Failure),
-            Some(MilestoneKind::Processed) => Some(Verdict::Success),
+            Some(MilestoneStep::Failed) => Some(Verdict::Failure),
+            Some(MilestoneStep::Processed) => Some(Verdict::Success),
             _ => None,
         };
         if self.now >= leg.held_until_us() {

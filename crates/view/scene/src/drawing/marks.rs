@@ -6,7 +6,7 @@ use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
 use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile, Travel};
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use std::mem::take;
 use tiny_sort::stable::sort_by;
 
@@ -69,7 +69,9 @@ impl Sheet<'_> {
                 // The crosses of the failed attempts go with the name.
                 let milestones = record_of(tile).into_iter().flat_map(|id| all_milestones.of_record(id));
                 if (has_retry_topics || is_stage) && tile.timer.is_none() {
-                    tile.failures = milestones.filter(|one| one.kind == MilestoneKind::Failed).count();
+                    tile.failures = milestones
+                        .filter(|one| one.step() == Some(MilestoneStep::Failed))
+                        .count();
                 }
             } else if has_retry_topics || followed.contains(&name) {
                 // A followed or retried record moves on, and its highlight frame shows where it is now. So its other

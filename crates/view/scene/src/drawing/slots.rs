@@ -25,6 +25,7 @@ pub enum Slot {
     Service,
     Isr,
     Broker(BrokerId),
+    Consumer(u8),
 }
 
 impl Sheet<'_> {

@@ -11,7 +11,7 @@ use partitura_engine::command::ProcessFault;
 use partitura_engine::sim::Command;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::preset::Preset;
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::milestone::{About, Milestone, MilestoneStep};
 use partitura_run::time::legs::{Leg, Stop};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -283,6 +283,15 @@ fn a_count_and_a_caption_change_when_the_record_has_landed() {
     }
 }
 
+fn sentence_of(milestone: &Milestone, run: &partitura_run::Run) -> String {
+    let (names, topic) = (run.world().names(), run.focus().topic_id());
+    milestone.words(&partitura_run::derived::why::Labels { names, topic }).1
+}
+
+fn step_name(milestone: &Milestone) -> String {
+    format!("{:?}", milestone.step().unwrap())
+}
+
 /// Plays on until `is_over`, and returns each headline of a hold with the time for which the playback has stayed in it.
 fn holds(film: &mut Film, is_over: impl Fn(&Film) -> bool) -> Vec<(String, u64)> {
     let mut holds: Vec<(String, u64)> = Vec::new();
@@ -290,14 +299,14 @@ fn holds(film: &mut Film, is_over: impl Fn(&Film) -> bool) -> Vec<(String, u64)>
         film.wait(SECOND / 50);
         let run = film.playback.run();
         let Some(hold) = run.hold() else { continue };
-        let sentence = hold.milestone.sentence(&run.focus().names());
+        let sentence = sentence_of(&hold.milestone, run);
         match holds.last_mut() {
             Some((last, us)) if *last == sentence => *us += SECOND / 50,
             _ => holds.push((sentence, 0)),
         }
         // The counters wait with the picture.
         if let About::Failover { from, to, .. } = hold.milestone.about {
-            let is_elected = hold.milestone.kind > MilestoneKind::LeaderElected;
+            let is_elected = hold.step > MilestoneStep::LeaderElected;
             let leader = run.focus().view().partitions[0].leader;
             assert_eq!(leader, Some(if is_elected { to } else { from }));
         }
@@ -379,9 +388,12 @@ fn the_milestones_of_a_record_tell_its_way() {
     let run = playback.run();
     let mug = (run.focus().dictionary().find_key("mug").unwrap(), 1);
     let milestones = || run.projections().milestones.of_record(mug).iter();
-    let names = Vec::from_iter(milestones().map(|milestone| milestone.kind.name()));
-    assert_eq!(names, ["Hash", "Partition", "Write", "Fail", "Forward", "Process"]);
-    let sentence = milestones().nth(4).unwrap().sentence(&run.focus().names());
+    let names = Vec::from_iter(milestones().map(step_name));
+    assert_eq!(
+        names,
+        ["Hashed", "Partitioned", "Stored", "Failed", "Forwarded", "Processed"]
+    );
+    let sentence = sentence_of(milestones().nth(4).unwrap(), run);
     assert_eq!(sentence, "The record is written to orders-retry-1");
 }
 
@@ -393,12 +405,12 @@ fn a_record_that_fails_without_end_displaces_no_milestones_of_others() {
     let names = |key: &str| {
         let record = (run.focus().dictionary().find_key(key).unwrap(), 1);
         let milestones = run.projections().milestones.of_record(record).iter();
-        let mut names = Vec::from_iter(milestones.map(|milestone| milestone.kind.name()));
+        let mut names = Vec::from_iter(milestones.map(step_name));
         names.dedup();
         names
     };
-    assert_eq!(names("anna"), ["Hash", "Partition", "Write", "Process"]);
-    assert_eq!(names("pill"), ["Hash", "Partition", "Write", "Fail"]);
+    assert_eq!(names("anna"), ["Hashed", "Partitioned", "Stored", "Processed"]);
+    assert_eq!(names("pill"), ["Hashed", "Partitioned", "Stored", "Failed"]);
     assert!(run.focus().retries().counters.failed_attempts > 128);
 }
 
@@ -505,7 +517,6 @@ mod sweep {
     use super::*;
     use partitura_lesson::STORY;
     use partitura_run::Run;
-    use partitura_run::derived::projections::milestones::Milestone;
 
     fn faults(viewing: Viewing, name: String) -> impl Iterator<Item = String> {
         let all = viewing.faults.into_iter().chain(viewing.brief);
@@ -563,18 +574,20 @@ mod sweep {
                 film.wait(SECOND / 10);
                 let run = film.playback.run();
                 let hold = run.hold().map(|hold| hold.milestone);
-                if let Some(last) = open.filter(|last| Some(*last) != hold && last.at_us < run.now()) {
+                if let Some(last) = open.filter(|last| Some(last) != hold.as_ref() && last.at_us < run.now()) {
                     let all = &run.projections().milestones;
                     let happened = match last.about {
                         About::Failover { partition, .. } => all.of_failover(partition),
                         About::Salt { .. } => all.of_salt(),
                         About::Record { id, .. } => all.of_record(id),
+                        _ => &[],
                     };
                     // The run notes the hash of a record only when that is stored, which can take long.
                     let is_sent = |(subject, sequence)| run.focus().writes().about(subject).sent >= u64::from(sequence);
-                    let is_hashed = matches!(last.kind, MilestoneKind::Hashed | MilestoneKind::Partitioned)
+                    let is_hashed = matches!(last.step(), Some(MilestoneStep::Hashed | MilestoneStep::Partitioned))
                         && matches!(last.about, About::Record { id, .. } if happened.is_empty() && is_sent(id));
-                    seen.push((last, happened.contains(&last) || is_hashed));
+                    let has_happened = happened.contains(&last) || is_hashed;
+                    seen.push((last, has_happened));
                 }
                 open = hold;
             }
@@ -589,7 +602,7 @@ mod sweep {
             let mut film = Film::of_stage(PHONE_SIZE);
             for (milestone, has_happened) in play_storm(&mut film, seed) {
                 assert!(has_happened, "seed {seed}: {milestone:?}");
-                kinds.insert(milestone.kind.name());
+                kinds.insert(step_name(&milestone));
             }
             film.press(Intent::Settle);
             let run = film.playback.run();
@@ -602,9 +615,9 @@ mod sweep {
             );
         }
         assert!(
-            ["Elect", "Resend", "Salt", "Fail"]
+            ["LeaderElected", "BufferSent", "KeySplit", "Failed"]
                 .iter()
-                .all(|name| kinds.contains(name)),
+                .all(|name| kinds.contains(*name)),
             "{kinds:?}"
         );
     }

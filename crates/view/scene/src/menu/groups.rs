@@ -88,8 +88,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, focus: Focus) -> Opt
         if_running(act(Command::Stall {
             consumer: wanted,
             stalled: !consumer.stalled,
-        }))
-        .rare(),
+        })),
         if_running(slow(wanted, consumer.slow_us, focus)),
     ];
     let note = "seek(): it continues at another offset. Its next commit stores that.";

@@ -71,7 +71,12 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
 
 /// Returns the event with this id, or `None` if the run no longer retains it.
 pub fn find(run: &Run, id: EventId) -> Option<Event> {
-    let kept = || run.projections().milestones.newest_first().find(|event| event.id == id);
+    let kept = || {
+        run.projections()
+            .important_events
+            .newest_first()
+            .find(|event| event.id == id)
+    };
     run.world().trace().get(id).or_else(kept).copied()
 }
 
@@ -88,7 +93,7 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
     let row = |event: &Event| row(event, run);
     match filter {
         EventFilter::Important => {
-            let newest = run.projections().milestones.newest_first();
+            let newest = run.projections().important_events.newest_first();
             newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }
         EventFilter::All => {

@@ -72,6 +72,11 @@ pub fn of_stage(tab: StageTab) -> &'static [&'static Setting] {
             Setting::CONSUMERS,
             Setting::PROCESSING_MS,
         ],
+        StageTab::Consumers => &[
+            Setting::ENABLE_AUTO_COMMIT,
+            Setting::COMMIT,
+            Setting::PARTITION_ASSIGNMENT_STRATEGY,
+        ],
         StageTab::Failover => &[
             Setting::ACKS,
             Setting::MIN_INSYNC_REPLICAS,

@@ -1,9 +1,10 @@
-//! The figures that the stage always shows, and the tab to which a symptom belongs.
+//! The figures that the stage always shows.
 
 use partitura_engine::observe::Metric;
+use partitura_engine::wire::Acks;
 use partitura_run::Run;
 use partitura_run::controls::stage::{FixOutcome, KeyLoad, StageTab};
-use partitura_run::derived::symptom::{Symptom, SymptomArea, SymptomKind};
+use partitura_run::derived::milestone::HarmKind;
 
 /// A figure of the run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,11 +29,13 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
         value,
         is_bad: false,
     };
-    let harm = |id, label, value| Counter {
+    let bad = |id, label, value| Counter {
         is_bad: value > 0,
         ..plain(id, label, value)
     };
-    let out_of_order = || harm("out-of-order", "out of order", read(Metric::OUT_OF_ORDER));
+    let watch = &run.projections().harm;
+    let harm = |kind: HarmKind, label| bad(kind.row(), label, watch.count(kind, focus));
+    let out_of_order = || harm(HarmKind::Overtaken, "out of order");
     match tab {
         StageTab::Keys => {
             let mut all = vec![plain("lag", "lag", read(Metric::UNPROCESSED)), out_of_order()];
@@ -42,15 +45,44 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
                 all.push(plain("total", &format!("merged total of {}", key.name), total));
             }
             if named.iter().any(|key| key.limit.is_some()) {
-                all.push(harm("at-source", "at source", read(Metric::BACKLOG)));
+                all.push(bad("at-source", "at source", read(Metric::BACKLOG)));
             }
             all
         }
-        StageTab::Failover => vec![
-            plain("acknowledged", "acknowledged", read(Metric::ACKNOWLEDGED)),
-            harm("lost", "lost", read(Metric::LOST)),
-            harm("refused", "refused", read(Metric::REFUSED)),
-        ],
+        StageTab::Consumers => {
+            let mut all = vec![
+                plain("processed", "processed", read(Metric::PROCESSED)),
+                harm(HarmKind::Repeated, "twice"),
+                harm(HarmKind::NeverProcessed, "never"),
+                plain("lag", "lag", read(Metric::UNPROCESSED)),
+            ];
+            let replayed = watch.replayed(focus);
+            all.extend((replayed > 0).then(|| plain("replayed", "replayed", replayed)));
+            all
+        }
+        StageTab::Failover => {
+            let writes = focus.writes();
+            let unacknowledged = watch.unacknowledged();
+            let mut all = vec![
+                plain(
+                    "acknowledged",
+                    "acknowledged",
+                    read(Metric::ACKNOWLEDGED) - unacknowledged,
+                ),
+                plain(
+                    "pending",
+                    "waiting",
+                    writes.sent - writes.acknowledged - writes.failed - writes.abandoned,
+                ),
+                harm(HarmKind::Lost, "lost"),
+                harm(HarmKind::Refused, "refused"),
+            ];
+            if unacknowledged > 0 || focus.acks() == Acks::None {
+                all.insert(1, plain("unacknowledged", "with acks=0", unacknowledged));
+            }
+            all.extend((writes.abandoned > 0).then(|| bad("abandoned", "lost with a producer", writes.abandoned)));
+            all
+        }
         StageTab::Retries => {
             let retries = focus.retries();
             // A record that is retried in place waits in its own partition.
@@ -62,26 +94,16 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
             vec![
                 plain("processed", "processed", read(Metric::PROCESSED)),
                 plain("in-retry", "in retry", retries.in_retry() + in_place.len() as u64),
-                harm("dead", "dead", retries.dead),
+                plain(
+                    "waiting",
+                    "waiting",
+                    read(Metric::UNPROCESSED).saturating_sub(in_place.len() as u64),
+                ),
+                harm(HarmKind::Skipped, "skipped"),
+                harm(HarmKind::Dead, "dead"),
                 out_of_order(),
             ]
         }
-    }
-}
-
-/// Returns the tab whose picture shows a symptom.
-pub fn tab_of(symptom: &Symptom) -> StageTab {
-    match (symptom.kind, symptom.kind.area()) {
-        (
-            SymptomKind::PartitionBlocked
-            | SymptomKind::SinkDown
-            | SymptomKind::RetriesOverdue
-            | SymptomKind::LostAfterFailure,
-            _,
-        )
-        | (_, SymptomArea::Systems) => StageTab::Retries,
-        (_, SymptomArea::Reading) => StageTab::Keys,
-        (_, SymptomArea::Writing | SymptomArea::Cluster) => StageTab::Failover,
     }
 }
 

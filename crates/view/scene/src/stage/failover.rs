@@ -1,7 +1,8 @@
 //! The controls of the tab *Failover*.
 
-use super::{Control, Slot, Widget, choice, count_stepper, keys, set, stream};
+use super::{Control, Slot, Widget, choice, count_stepper, keys, of_process, set, stream};
 use crate::shown::ShownRun;
+use crate::target::Target;
 use partitura_engine::base::BrokerId;
 use partitura_engine::command::ProcessFault;
 use partitura_engine::setup::Setting;
@@ -73,22 +74,11 @@ fn of_broker(run: &Run, broker: BrokerId) -> [Control; 2] {
         _ => ("Start", Some(ProcessFault::Start)),
     };
     let number = focus.names().brokers.of(broker);
-    let button = Widget::Button(fault.map(|fault| Intent::Act(Command::Process { node, fault })));
+    let button = fault.map(|fault| Intent::Act(Command::Process { node, fault }));
     let hint = format!(
-        "{verb} broker {number}. Its session lasts {}. Kafka's default is 9 s (broker.session.timeout.ms).",
+        "Its session lasts {}. Kafka's default is 9 s (broker.session.timeout.ms).",
         time_exact(focus.setup().broker.session_timeout_us)
     );
-    [
-        Control::new(format!("power-{number}"), verb, button).hint(hint),
-        Control::new(
-            format!("menu-{number}"),
-            format!("More for broker {number}"),
-            Widget::Menu(broker),
-        ),
-    ]
-    .map(|control| Control {
-        // The broker's menu opens from the picture, too.
-        fallback: super::Fallback::Hidden,
-        ..control.on(Slot::Broker(broker))
-    })
+    let name = format!("broker {number}");
+    of_process(&name, verb, button, hint, Target::Broker(broker), &Slot::Broker(broker))
 }

@@ -159,15 +159,20 @@ fn of_topic(run: &Run) -> impl Iterator<Item = Control> {
     topic_name(run).into_iter().chain([partitions.on(Slot::Topic)])
 }
 
+/// Returns the stepper for the number of consumers.
+pub(super) fn consumers(run: &Run) -> Control {
+    let count = run.focus().desired_consumers().into();
+    let consumers = count_stepper(count, 0, MAX_COUNT, &|count| set(Setting::CONSUMERS, count));
+    Control::new("consumers", "Consumers", consumers).on(Slot::Group)
+}
+
 fn of_group(run: &Run) -> Vec<Control> {
     let focus = run.focus();
     if focus.group().is_stand_in {
         return Vec::new();
     }
     let mut controls = Vec::from_iter(name(run, "group-name", "Group", Setting::GROUP_ID, Slot::GroupName));
-    let count = focus.desired_consumers().into();
-    let consumers = count_stepper(count, 0, MAX_COUNT, &|count| set(Setting::CONSUMERS, count));
-    controls.push(Control::new("consumers", "Consumers", consumers).on(Slot::Group));
+    controls.push(consumers(run));
     if can_change(focus, Setting::PROCESSING_MS) {
         let (text, speed) = match consumer_speed(focus) {
             Some(speed) => (format!("{}/s", (10.0 * speed).round() / 10.0), speed),
@@ -177,7 +182,7 @@ fn of_group(run: &Run) -> Vec<Control> {
             text,
             speed,
             &SPEEDS,
-            &|speed| set(Setting::PROCESSING_MS, 1e3 / speed),
+            &|speed| (format!("{speed}/s"), set(Setting::PROCESSING_MS, 1e3 / speed)),
             None,
         );
         let speed = Control::new("speed", "Speed", speed).on(Slot::Group).rare();

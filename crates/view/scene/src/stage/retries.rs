@@ -51,7 +51,7 @@ pub(super) fn controls(run: &Run) -> Vec<Control> {
 }
 
 /// Returns the controls for what the consumers do with a record that fails. Each restarts them.
-fn of_policy(run: &Run) -> [Control; 3] {
+fn of_policy(run: &Run) -> [Control; 4] {
     let focus = run.focus();
     let application = &focus.desired_setup(focus.group).groups[focus.group].application;
     let policies = [
@@ -66,18 +66,33 @@ fn of_policy(run: &Run) -> [Control; 3] {
     let count = (1..).take_while(|attempts| delays.after(*attempts).is_some()).count() as u32;
     let backoff_us = delays.after(1).unwrap_or_default();
     let backoff_s = backoff_us as f64 / 1e6;
-    let set_delays = |count: u32, backoff: String| Intent::Adjust(StageChange::Retries { count, backoff });
+    let is_exponential = delays.after(2).is_some_and(|second_us| second_us > backoff_us);
+    let retries_with = |count, backoff, is_exponential| {
+        Intent::Adjust(StageChange::Retries {
+            count,
+            backoff,
+            is_exponential,
+        })
+    };
+    let set_delays = move |count: u32, backoff: String| retries_with(count, backoff, is_exponential);
+    let has_waits = matches!(
+        application.policy,
+        FailurePolicy::InPlace | FailurePolicy::RetryTopics | FailurePolicy::SeekBack
+    );
+    let can_grow = has_waits && count > 1 && backoff_s < BACKOFFS_S[BACKOFFS_S.len() - 1];
+    let exponential = Widget::Switch {
+        is_on: is_exponential,
+        toggle: can_grow.then(|| retries_with(count, backoff_s.to_string(), !is_exponential)),
+    };
     let unused = |value: &str| Widget::Stepper {
         value: value.to_owned(),
-        less: None,
-        more: None,
+        less: Vec::new(),
+        more: Vec::new(),
         set: None,
     };
     let retries = match application.policy {
         FailurePolicy::Stop => unused("∞"),
-        FailurePolicy::InPlace | FailurePolicy::RetryTopics | FailurePolicy::SeekBack => {
-            count_stepper(count, 1, MAX_RETRIES, &|count| set_delays(count, backoff_s.to_string()))
-        }
+        _ if has_waits => count_stepper(count, 1, MAX_RETRIES, &|count| set_delays(count, backoff_s.to_string())),
         _ => unused("–"),
     };
     let backoff = match application.policy {
@@ -86,7 +101,7 @@ fn of_policy(run: &Run) -> [Control; 3] {
             format!("{backoff_s} s"),
             backoff_s,
             &BACKOFFS_S,
-            &|seconds| set_delays(count, seconds.to_string()),
+            &|seconds| (format!("{seconds} s"), set_delays(count, seconds.to_string())),
             Some(Rc::new(move |text| set_delays(count, text))),
         ),
     };
@@ -98,5 +113,8 @@ fn of_policy(run: &Run) -> [Control; 3] {
         Control::new("backoff", "Backoff", backoff)
             .rare()
             .hint("The wait before the first retry. A change sets all waits."),
+        Control::new("exponential", "Exponential", exponential)
+            .rare()
+            .hint("Each wait is twice the one before, up to 30 s"),
     ]
 }

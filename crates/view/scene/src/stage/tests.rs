@@ -35,7 +35,10 @@ fn controls_of(playback: &Playback) -> Vec<Control> {
 fn read(control: &Control) -> (String, Vec<Intent>) {
     match control.widget.clone() {
         Widget::Switch { is_on, toggle } => (is_on.to_string(), Vec::from_iter(toggle)),
-        Widget::Stepper { value, less, more, .. } => (value, less.into_iter().chain(more).collect()),
+        Widget::Stepper { value, less, more, .. } => {
+            let nearest = less.into_iter().take(1).chain(more.into_iter().take(1));
+            (value, nearest.map(|(_, intent)| intent).collect())
+        }
         Widget::Slider { value, max, set } => (value.to_string(), vec![set(max)]),
         Widget::Name { value, set, .. } if !value.is_empty() => (value, vec![set("mine".to_owned())]),
         Widget::Choice(options) => {
@@ -52,7 +55,7 @@ fn read(control: &Control) -> (String, Vec<Intent>) {
 #[test]
 fn each_control_shows_the_value_that_it_was_given() {
     for tab in StageTab::ALL {
-        let open = || stage(tab, ";failure.policy=in-place");
+        let open = || stage(tab, ";failure.policy=in-place;commit=each-record");
         for control in controls_of(&open()) {
             let (before, intents) = read(&control);
             for intent in intents {
@@ -109,55 +112,6 @@ fn no_slot_moves_while_a_key_is_turned_up() {
 }
 
 #[test]
-fn the_headline_explains_what_a_control_has_done() {
-    let mut film = Film::new(stage(StageTab::Keys, ""), DESKTOP);
-    for (change, headline) in [
-        (
-            StageChange::AddKey("nike-lebron".to_owned()),
-            "The new key nike-lebron goes to P",
-        ),
-        (
-            StageChange::Key(4, KeyChange::Rate(30)),
-            "falls behind, because it gets the hot key nike-lebron",
-        ),
-        (
-            StageChange::Key(4, KeyChange::Salts(2)),
-            "Both salts of nike-lebron hash to P",
-        ),
-        (
-            StageChange::Key(1, KeyChange::Salts(8)),
-            "The salt spreads lamp over 3 partitions",
-        ),
-        (
-            StageChange::Key(0, KeyChange::Compound(true)),
-            "The second part spreads book over 3 partitions",
-        ),
-        (
-            StageChange::Key(4, KeyChange::Throttle(true)),
-            "the key nike-lebron at most 10 times a second",
-        ),
-        (StageChange::Keyless(true), "Without a key"),
-        (StageChange::StartAgain(StageTab::Keys), "is ready"),
-        (
-            StageChange::Set(Setting::PARTITIONS, "4".to_owned()),
-            "Hash mod 4 sends",
-        ),
-        (StageChange::Replicas(2), "P0 has 2 replicas"),
-        (
-            StageChange::Retries {
-                count: 1,
-                backoff: "1,5s".to_owned(),
-            },
-            "first after 1.5 s",
-        ),
-    ] {
-        film.press(Intent::Adjust(change));
-        (0..120).for_each(|_| film.wait(SECOND / 10));
-        assert!(film.caption.contains(headline), "{}", film.caption);
-    }
-}
-
-#[test]
 fn the_counters_follow_a_poison_pill() {
     let values = |settings: &str| {
         let playback = stage(
@@ -170,9 +124,13 @@ fn the_counters_follow_a_poison_pill() {
                 .map(|counter| counter.value),
         )
     };
-    assert_eq!(values("failure.policy=stop"), [1, 1, 0, 0]);
-    assert_eq!(values("failure.policy=retry-topics"), [1, 1, 0, 0]);
-    assert_eq!(values("failure.policy=retry-topics;retry.delays.ms=500"), [1, 0, 1, 0]);
+    assert_eq!(values("failure.policy=stop"), [1, 1, 0, 0, 0, 0]);
+    assert_eq!(values("failure.policy=skip"), [1, 0, 0, 1, 0, 0]);
+    assert_eq!(values("failure.policy=retry-topics"), [1, 1, 0, 0, 0, 0]);
+    assert_eq!(
+        values("failure.policy=retry-topics;retry.delays.ms=500"),
+        [1, 0, 0, 0, 1, 0]
+    );
 }
 
 #[test]

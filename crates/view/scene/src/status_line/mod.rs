@@ -3,13 +3,11 @@
 
 mod stage;
 
-use crate::symptom_marks::SymptomMark;
 use partitura_design_board::Board;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::sim::Command;
 use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::derived::headline::{Headline, HeadlineTone};
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
 use partitura_run::derived::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::playback::Playback;
 use partitura_run::{Action, Run, Side};
@@ -32,8 +30,6 @@ pub struct StatusLine {
     pub at_us: Option<Micros>,
     /// A recent event that is shown beside the symptom that displaced it: `Broker 2 now leads P1`.
     pub beside: Option<String>,
-    /// The faults that the headline of the stage is not about.
-    pub badges: Vec<SymptomMark>,
     /// The status line for a screen reader. It has no number that changes all the time.
     pub announcement: String,
 }
@@ -53,13 +49,9 @@ impl StatusLine {
         }
         // The special cases come first, in order of priority.
         let run = playback.runs().or_left(side);
-        let reached = playback.reached_milestone().map(|stop| stop.milestone);
-        if let Some(milestone) = reached.or(run.hold().map(|hold| hold.milestone)) {
-            let mut line = Self::plain(&milestone.sentence(&run.focus().names()));
-            if matches!(milestone.about, About::Failover { .. }) || milestone.kind == MilestoneKind::Failed {
-                line.tone = HeadlineTone::Warn;
-            }
-            return Some(line);
+        let is_on_stage = playback.mode().is_stage();
+        if let Some(milestone) = playback.shown_milestone(run) {
+            return Some(Self::from_milestone(&milestone, run, is_on_stage));
         }
         // A step has captions for the events that it `shows`. They apply only while the user has changed nothing.
         if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
@@ -73,9 +65,7 @@ impl StatusLine {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
         }
-        if playback.mode().is_stage()
-            && let Some(line) = Self::from_last_action(run, symptoms)
-        {
+        if is_on_stage && let Some(line) = Self::on_stage(playback, symptoms) {
             return Some(line);
         }
         if let Some(line) = Self::from_futile_action(playback, side, symptoms) {
@@ -258,7 +248,6 @@ impl StatusLine {
             text: text.to_owned(),
             at_us: None,
             beside: None,
-            badges: Vec::new(),
             announcement: text.to_owned(),
         }
     }
@@ -345,7 +334,6 @@ impl StatusLine {
             at_us: None,
             announcement: [format!("{prefix}{problem}.")].into_iter().chain(news).collect(),
             beside,
-            badges: Vec::new(),
         }
     }
 }

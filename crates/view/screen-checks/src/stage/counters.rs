@@ -6,6 +6,7 @@ use partitura_engine::apps::application::ConsumerRole;
 use partitura_engine::base::{KeyId, NodeId, PartitionId, RecordId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
+use partitura_engine::wire::Api;
 use partitura_scene::stage::Counter;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -17,7 +18,14 @@ pub(super) struct Tally {
     sent: BTreeMap<(NodeId, PartitionId), Vec<RecordId>>,
     /// Each acknowledged record, and whether a broker has said so. With `acks=0`, it may still be on its way.
     acknowledged: Vec<(RecordId, bool)>,
+    /// Those of them that no response has acknowledged.
+    unanswered: u64,
     refused: u64,
+    /// The records that a producer had when it ended.
+    abandoned: u64,
+    skipped: u64,
+    /// The records that the group has processed at least once.
+    distinct: BTreeSet<RecordId>,
     /// The records that retention or compaction has removed from any replica. A log that is lost cannot tell any more.
     removed: u64,
     /// How many records about each subject were processed, and the highest sequence among them.
@@ -51,14 +59,25 @@ impl Tally {
                 let sent = &self.sent[&(event.node, partition)];
                 let batch = &sent[ordinal as usize..][..records as usize];
                 self.acknowledged.extend(batch.iter().map(|id| (*id, base_offset > 0)));
+                let cause = focus.trace().get(event.cause).map(|cause| cause.fact);
+                if base_offset == 0
+                    && !matches!(cause, Some(Fact::Sent(sent)) if sent.response && sent.api == Api::Produce)
+                {
+                    self.unanswered += u64::from(records);
+                }
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => self.refused += u64::from(records),
+            Fact::RecordsAbandoned { partition, records, .. } if is_shown(partition) => {
+                self.abandoned += u64::from(records)
+            }
             Fact::LogCleaned { partition, records, .. } | Fact::SegmentsDeleted { partition, records, .. }
                 if Some(partition.topic) == focus.topic_id() =>
             {
                 self.removed += u64::from(records);
             }
+            Fact::RecordSkipped { .. } if focus.is_of_group(event) => self.skipped += 1,
             Fact::RecordProcessed { subject, sequence, .. } if focus.is_of_group(event) => {
+                self.distinct.insert((subject, sequence));
                 let (count, highest) = self.processed.entry(subject).or_default();
                 *count += 1;
                 self.out_of_order += u64::from(sequence < *highest);
@@ -109,7 +128,20 @@ pub(super) fn expected(
 ) -> Option<RangeInclusive<u64>> {
     let tally = &evidence.tally;
     let count = match counter.id {
-        "acknowledged" => tally.acknowledged.len() as u64,
+        "acknowledged" => tally.acknowledged.len() as u64 - tally.unanswered,
+        "unacknowledged" => tally.unanswered,
+        "pending" => evidence.unacknowledged.values().map(|sends| sends.len() as u64).sum(),
+        "abandoned" => tally.abandoned,
+        "skipped" => tally.skipped,
+        // These two are checked by their sum.
+        "twice" | "replayed" => return None,
+        // `screen-matches-logs` compares the engine's count with the logs.
+        "never" => return None,
+        // A record that is retried in place is counted there.
+        "waiting" => {
+            let lag = recount_waiting(focus, &evidence.counts)?;
+            return Some(lag.start().saturating_sub(evidence.unfinished.len() as u64)..=*lag.end());
+        }
         "refused" => tally.refused,
         "lost" => return tally.lost(focus),
         "processed" => tally.processed.values().map(|(count, _)| count).sum(),
@@ -137,4 +169,33 @@ pub(super) fn expected(
         id => panic!("invariant counter-is-checked: {id}"),
     };
     Some(count..=count)
+}
+
+/// Checks that the counters account for each record that was sent, and for each time that one was processed.
+pub(super) fn add_up(counters: &[Counter], evidence: &Evidence) -> Result<(), String> {
+    let value = |id: &str| {
+        counters
+            .iter()
+            .find(|counter| counter.id == id)
+            .map_or(0, |counter| counter.value)
+    };
+    let tally = &evidence.tally;
+    let sent: u64 = tally.sent.values().map(|records| records.len() as u64).sum();
+    let ends: u64 = ["acknowledged", "unacknowledged", "pending", "refused", "abandoned"]
+        .map(value)
+        .iter()
+        .sum();
+    if ends != sent {
+        return Err(format!("the counters have {ends} records, but {sent} were sent"));
+    }
+    let (once, distinct) = (
+        value("processed") - value("twice") - value("replayed"),
+        tally.distinct.len() as u64,
+    );
+    if once != distinct {
+        return Err(format!(
+            "the counters have {once} records as processed, but {distinct} were"
+        ));
+    }
+    Ok(())
 }

@@ -1,27 +1,25 @@
-//! The facts that sentences are checked against. They come from the trace, the logs and the metadata.
+//! The facts that milestones and symptoms are checked against. They come from the trace, the logs and the metadata.
 
 use super::counters::Tally;
 use crate::screen::{EventCounts, removed_after_fetch};
-use partitura_engine::apps::application::{ConsumerRole, Destination};
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, RecordId};
-use partitura_engine::log::FailureWhy;
-use partitura_engine::setup::Setup;
-use partitura_engine::sim::{Command, Focus};
+use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::ops::RangeInclusive;
 
-/// How far back a sentence about a trend may look. The page holds a trend for a while, so that it does not flicker.
+/// How far back a trend may look. The page holds a trend for a while, so that it does not flicker.
 const TREND_US: Micros = 6_000_000;
 
 /// What has happened to the shown topic and group.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Evidence {
     seen: EventId,
-    /// The commands of the last action.
-    pub(super) commands: Vec<Command>,
-    pub(super) before: Before,
-    pub(super) since: Since,
+    /// The elections, the changes of an ISR, the fencing of brokers, and the removals of members.
+    pub(super) changes: Vec<Event>,
+    /// What the group has done last with each record, and how often it has failed.
+    pub(super) fates: BTreeMap<RecordId, (Option<Fact>, u32)>,
+    /// When each subject last went to each partition.
+    pub(super) sent_us: BTreeMap<(KeyId, u16), Micros>,
     pub(super) counts: EventCounts,
     pub(super) tally: Tally,
     /// The lag of each partition at the last moments, the oldest first.
@@ -36,8 +34,6 @@ pub(super) struct Evidence {
     /// The records that have failed, and that the group has not got past. Unlike those of `counts`, they outlast their
     /// consumer, because the next owner of their partition begins with them.
     pub(super) unfinished: BTreeSet<(PartitionId, Offset)>,
-    /// When the group last processed a record of each partition.
-    pub(super) processed_us: BTreeMap<u16, Micros>,
     /// The consumer that last got a position in each partition. A former owner can believe that it still has one.
     readers: BTreeMap<PartitionId, NodeId>,
     /// The committed offsets that a coordinator had last. They still hold while the group has none.
@@ -46,62 +42,7 @@ pub(super) struct Evidence {
     pub(super) homes: BTreeMap<KeyId, u16>,
 }
 
-/// The state just before the last action.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Before {
-    pub(super) at_us: Micros,
-    pub(super) consumers: u8,
-    pub(super) rate: u32,
-    pub(super) setup: Setup,
-    pub(super) leaders: Vec<Option<BrokerId>>,
-    pub(super) had_majority: bool,
-    pub(super) lags: Vec<u64>,
-    pub(super) blocked: BTreeSet<u16>,
-    pub(super) was_salted: bool,
-    pub(super) lost: Option<RangeInclusive<u64>>,
-    pub(super) without_effect: u64,
-    pub(super) refused: u64,
-}
-
-/// The events since the last action.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Since {
-    /// The number of records sent, by subject, partition, and whether their key was more than the subject.
-    pub(super) sent: BTreeMap<(KeyId, u16, bool), u64>,
-    pub(super) poisoned: BTreeSet<RecordId>,
-    pub(super) has_retried_pill: bool,
-    pub(super) has_dead_pill: bool,
-    pub(super) has_skipped_pill: bool,
-    pub(super) redriven: Vec<RecordId>,
-    /// The events of the commands that were executed.
-    pub(super) command_events: Vec<Event>,
-}
-
 impl Evidence {
-    /// Saves the state just before an action, and starts to collect the events since it.
-    pub(super) fn before_action(&mut self, focus: Focus) {
-        self.catch_up(focus);
-        let failing = self.unfinished.iter().map(|(partition, _)| *partition);
-        self.before = Before {
-            at_us: focus.now(),
-            consumers: focus.desired_consumers(),
-            rate: focus.rate(),
-            setup: focus.setup().clone(),
-            leaders: partitions(focus).map(|id| leader(focus, id)).collect(),
-            had_majority: has_majority(focus),
-            lags: self.read_lags(focus),
-            blocked: failing
-                .filter(|id| Some(id.topic) == focus.topic_id())
-                .map(|id| id.index)
-                .collect(),
-            lost: self.tally.lost(focus),
-            was_salted: focus.key_rule().has_salt(),
-            without_effect: focus.actions_without_effect(),
-            refused: focus.refused_requests(),
-        };
-        self.since = Since::default();
-    }
-
     /// Adds the events since the last call.
     pub(super) fn catch_up(&mut self, focus: Focus) {
         self.counts.catch_up(focus);
@@ -111,9 +52,9 @@ impl Evidence {
             self.count_write(event, focus);
             if let NodeId::Consumer(number) = event.node
                 && focus.is_of_group(event)
-                && let Some(app) = focus.consumer_app(number)
+                && focus.consumer_app(number).is_some()
             {
-                self.count_read(event, app.role(), focus);
+                self.count_read(event);
             }
         }
         // Remember the committed offsets, because they still hold while the group has no coordinator.
@@ -122,32 +63,33 @@ impl Evidence {
                 self.commits.insert(id, committed);
             }
         }
-        // Keep a sliding window of lags, for headlines about a trend.
+        // Keep a sliding window of lags, for what is said about a trend.
         self.lags.retain(|(at_us, _)| at_us + TREND_US >= focus.now());
         self.lags.push_back((focus.now(), self.read_lags(focus)));
     }
 
-    /// Records an event of a command or a producer. `unacknowledged` has the send time of each record that has no
+    /// Records an event of the cluster or a producer. `unacknowledged` has the send time of each record that has no
     /// result yet, and `finish_sends` removes the oldest of those.
     fn count_write(&mut self, event: &Event, focus: Focus) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == focus.topic_id();
         match event.fact {
-            Fact::Commanded(_) => self.since.command_events.push(*event),
+            Fact::LeaderElected { partition, .. }
+            | Fact::LeaderLost { partition, .. }
+            | Fact::IsrChanged { partition, .. }
+                if is_shown(partition) =>
+            {
+                self.changes.push(*event);
+            }
+            Fact::BrokerFenced { .. } | Fact::MemberRemoved { .. } | Fact::PollTimedOut => self.changes.push(*event),
             Fact::RecordSent {
                 partition,
                 key,
                 subject,
                 ..
             } if is_shown(partition) => {
-                // The key is salted, compound or missing. Only a plain key shows the subject's usual partition, its
-                // home.
-                let is_derived = key != Some(subject);
-                *self
-                    .since
-                    .sent
-                    .entry((subject, partition.index, is_derived))
-                    .or_default() += 1;
-                if !is_derived {
+                self.sent_us.insert((subject, partition.index), event.at);
+                // Only a plain key shows the subject's usual partition.
+                if key == Some(subject) {
                     self.homes.insert(subject, partition.index);
                 }
                 self.unacknowledged
@@ -187,8 +129,8 @@ impl Evidence {
         sends.drain(..sends.len().min(records as usize)).next_back()
     }
 
-    /// Records an event of one of the shown group's consumers, which has this `role`.
-    fn count_read(&mut self, event: &Event, role: ConsumerRole, focus: Focus) {
+    /// Records an event of one of the shown group's consumers.
+    fn count_read(&mut self, event: &Event) {
         // Track who reads each partition, and which failed records the group has not got past.
         match event.fact {
             Fact::PositionSet { partition, .. } => _ = self.readers.insert(partition, event.node),
@@ -205,33 +147,12 @@ impl Evidence {
             _ => {}
         }
 
-        // Track progress, and what has become of poison pills and dead letters since the last action.
-        let since = &mut self.since;
         match event.fact {
-            Fact::RecordProcessed { partition, .. } if Some(partition.topic) == focus.topic_id() => {
-                self.processed_us.insert(partition.index, event.at);
-            }
-            Fact::AttemptFailed {
-                subject,
-                sequence,
-                why: FailureWhy::Poison,
-                ..
-            } => _ = since.poisoned.insert((subject, sequence)),
-            Fact::RecordSkipped { subject, sequence, .. } => {
-                since.has_skipped_pill |= since.poisoned.contains(&(subject, sequence));
-            }
-            // `RecordStoredOn` means that a consumer has written the record to another topic. For the consumer of the
-            // DLQ, that is a redrive.
-            Fact::RecordStoredOn { subject, sequence, .. } if role == ConsumerRole::DeadLetter => {
-                since.redriven.push((subject, sequence));
-            }
-            Fact::RecordStoredOn {
-                to,
-                why: FailureWhy::Poison,
-                ..
-            } => {
-                since.has_retried_pill |= matches!(to, Destination::Tier(_));
-                since.has_dead_pill |= to == Destination::DeadLetters;
+            Fact::AttemptFailed { subject, sequence, .. } => self.fates.entry((subject, sequence)).or_default().1 += 1,
+            Fact::RecordProcessed { subject, sequence, .. }
+            | Fact::RecordSkipped { subject, sequence, .. }
+            | Fact::RecordStoredOn { subject, sequence, .. } => {
+                self.fates.entry((subject, sequence)).or_default().0 = Some(event.fact);
             }
             _ => {}
         }
@@ -293,12 +214,6 @@ impl Evidence {
         let id = focus.topic_id().map(|topic| topic.partition_at(index));
         self.unfinished.iter().any(|(partition, _)| Some(*partition) == id)
     }
-
-    /// Whether a consumer is retrying such a record now.
-    pub(super) fn is_failing(&self, focus: Focus, index: u16) -> bool {
-        let id = focus.topic_id().map(|topic| topic.partition_at(index));
-        self.counts.failing.iter().any(|record| Some(record.partition) == id)
-    }
 }
 
 /// The partitions of the shown topic.
@@ -316,10 +231,4 @@ pub(super) fn has_majority(focus: Focus) -> bool {
     let all = focus.setup().controllers;
     let running = (1..=all).filter(|number| focus.is_running(NodeId::Controller(*number)));
     2 * running.count() > all.into()
-}
-
-/// The broker that the page calls by this number.
-pub(super) fn broker_called(focus: Focus, number: u64) -> Option<BrokerId> {
-    let mut ids = (1..=focus.setup().brokers).map(BrokerId);
-    ids.find(|id| u64::from(focus.names().brokers.of(*id)) == number)
 }

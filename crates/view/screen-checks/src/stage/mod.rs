@@ -1,17 +1,15 @@
-//! Presses the stage's buttons and menu entries, and checks each sentence of its headline and badges, and its counters.
+//! Presses the stage's buttons and menu entries, and checks its milestones, its faults and its counters.
 //!
-//! The check reads the words that a user reads, and shares no code with what writes them. `evidence` collects facts from
-//! the trace, the logs and the metadata. `headlines` and `badges` say which of them each sentence needs. A sentence that
-//! they do not know fails, too.
+//! The check shares no code with what finds them. `evidence` collects facts from the trace, the logs and the metadata.
+//! `milestones` and `symptoms` say which of them each value needs.
 
-mod badges;
 mod counters;
 mod evidence;
 mod fixes;
-mod headlines;
+mod invariants;
+mod milestones;
 mod random;
-mod sentence;
-mod settings;
+mod symptoms;
 #[cfg(test)]
 mod tests;
 
@@ -19,28 +17,31 @@ pub use random::play;
 
 use super::screen::read_backlogs;
 use evidence::Evidence;
+use invariants::Told;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
-use partitura_engine::sim::Command;
 use partitura_invariants::Coverage;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::stage::StageTab;
+use partitura_run::derived::gestures::CHECK_US;
 use partitura_run::plan::link::Link;
 use partitura_run::playback::{IntentOutcome, Playback};
-use partitura_run::{ActionOrigin, Run, Side};
+use partitura_run::{Run, Side};
 use partitura_scene::shown::ShownRun;
 use partitura_scene::stage::counters;
-use partitura_scene::status_line::StatusLine;
 
 /// How far the run advances at a time. The trace must still have all events of such a step.
 const STEP_US: Micros = 100_000;
-const CHECK_EVERY_US: Micros = 500_000;
+const CHECK_EVERY_US: Micros = 2 * CHECK_US;
+/// The faults that are checked, from the worst on.
+const CHECKED_FAULTS: usize = 2;
 
-/// A run on the stage, whose headline is checked twice a second from the first action on.
+/// A run on the stage, which is checked twice a second from the first action on.
 struct Session {
     playback: Playback,
     evidence: Evidence,
-    /// How often the headline and the badges were checked.
+    told: Told,
+    /// How often each thing was checked.
     coverage: Coverage,
 }
 
@@ -55,47 +56,28 @@ impl Session {
         let mut session = Self {
             playback,
             evidence: Evidence::default(),
+            told: Told::default(),
             coverage: Coverage::default(),
         };
-        session.advance_to(at_us);
+        session.advance_to(at_us)?;
         Ok(session)
     }
 
-    /// Presses a button or a menu entry that the stage offers, and then checks the headline. Fails if that is false, or
-    /// if an offered button does not work.
+    /// Presses a button or a menu entry that the stage offers, and then checks the stage. Fails also if an offered button
+    /// does not work.
     fn press(&mut self, intent: Intent) -> Result<(), String> {
         let name = format!("{intent:?}");
         let is_button = matches!(intent, Intent::Try(_));
-        // Earlier actions can have the same time. Their commands are counted, to tell them from the new ones below.
-        let earlier_commands = self.commands_now().len();
-        let without_effect = self.playback.run().world().actions_without_effect();
-        // The headline is checked against the state before the action. The copy is dropped if the action is refused.
-        let mut evidence = self.evidence.clone();
-        // Two presses of one button in the same microsecond are one action, so the first one's evidence is kept.
-        let mut actions = self.playback.run().plan().actions.iter();
-        let last = actions.rfind(|action| action.at_us <= self.now());
-        let is_repeat = last.is_some_and(|last| {
-            let is_same_button = matches!(intent, Intent::Try(preset) if last.origin == ActionOrigin::Button(preset));
-            is_same_button && last.at_us == self.now()
-        });
-        if !is_repeat {
-            evidence.before_action(self.playback.run().focus());
-        }
-
-        let plan = self.playback.run().plan().clone();
         let is_control = matches!(intent, Intent::Adjust(_));
+        let without_effect = self.playback.run().world().actions_without_effect();
         let outcome = self.playback.execute(intent).outcome;
         self.finish_seek();
         if is_control && matches!(outcome, IntentOutcome::Said(_)) {
             // The control has started a new run, so the evidence starts again, too.
             let end_us = self.now();
-            self.evidence = Evidence::default();
+            (self.evidence, self.told) = Default::default();
             self.go_to(0);
-            self.advance_to(end_us);
-            return Ok(());
-        }
-        if is_control && *self.playback.run().plan() == plan {
-            return self.check();
+            return self.advance_to(end_us);
         }
         let run = self.playback.run();
         let is_refused = matches!(outcome, IntentOutcome::Refused(_));
@@ -103,54 +85,49 @@ impl Session {
             let why = run.world().last_not_done().map(|failed| &failed.why);
             return Err(self.located(&format!("{name} is offered, but does not work ({outcome:?}, {why:?})")));
         }
-        if !is_refused {
-            if !is_repeat {
-                evidence.commands.clear();
-            }
-            evidence
-                .commands
-                .extend(self.commands_now().split_off(earlier_commands));
-            evidence.catch_up(run.focus());
-            self.evidence = evidence;
-        }
+        self.evidence.catch_up(run.focus());
         self.check()
     }
 
-    /// Plays on for `length_us`, and checks the headline on the way and at the end.
+    /// Plays on for `length_us`, and checks the stage on the way and at the end.
     fn watch(&mut self, length_us: Micros) -> Result<(), String> {
         let end_us = self.now() + length_us;
         while self.now() < end_us {
-            self.advance_to(end_us.min(self.now() + CHECK_EVERY_US));
+            self.advance_to(end_us.min(self.now() + CHECK_EVERY_US))?;
             self.check()?;
         }
-        Ok(())
+        self.check_next()
+    }
+
+    /// Plays on until the last gesture has its result.
+    fn watch_until_result(&mut self) -> Result<(), String> {
+        while self.playback.run().awaits_result() {
+            self.advance_to(self.now() + CHECK_EVERY_US)?;
+        }
+        self.check()
     }
 
     fn now(&self) -> Micros {
         self.playback.run().now()
     }
 
-    /// The commands of the plan's actions at this moment.
-    fn commands_now(&self) -> Vec<Command> {
-        let actions = self.playback.run().plan().actions.iter();
-        let due = actions.filter(|action| action.at_us == self.now());
-        due.map(|action| action.command.clone()).collect()
-    }
-
-    /// Plays on. The plan can have actions on the way: those of a link, or the later ones of a menu entry.
-    fn advance_to(&mut self, end_us: Micros) {
+    /// Plays on, and checks the milestones whenever the run has looked for new ones.
+    fn advance_to(&mut self, end_us: Micros) -> Result<(), String> {
         while self.now() < end_us {
-            let mut times = self.playback.run().plan().actions.iter().map(|action| action.at_us);
-            let action_us = times.find(|at_us| *at_us > self.now()).unwrap_or(Micros::MAX);
-            // The run stops one microsecond before an action, to record the state that the action finds.
-            if action_us == self.now() + 1 {
-                self.evidence.before_action(self.playback.run().focus());
-                self.go_to(action_us);
-                self.evidence.commands = self.commands_now();
-            } else {
-                self.go_to(end_us.min(self.now() + STEP_US).min(action_us - 1));
+            let check_us = (self.now() + 1).next_multiple_of(CHECK_US);
+            self.go_to(end_us.min(self.now() + STEP_US).min(check_us));
+            if self.now() == check_us && self.has_acted() {
+                self.check_milestones()?;
+            } else if self.now() == check_us {
+                self.skip_milestones();
             }
         }
+        Ok(())
+    }
+
+    fn has_acted(&self) -> bool {
+        let first = self.playback.run().plan().actions.first();
+        first.is_some_and(|action| action.at_us <= self.now())
     }
 
     fn go_to(&mut self, at_us: Micros) {
@@ -170,24 +147,18 @@ impl Session {
         ShownRun::from_playback(&self.playback, Side::Left, false, &ShownRun::default())
     }
 
-    fn line(&self) -> StatusLine {
-        let line = StatusLine::from_playback(&self.playback, Side::Left, &self.shown().symptoms);
-        line.unwrap_or_else(|| StatusLine::plain(""))
-    }
-
-    /// Checks the headline and the badges against the evidence. Does nothing until an action has been taken.
+    /// Checks the worst faults and the counters against the evidence. Does nothing until an action has been taken.
     fn check(&mut self) -> Result<(), String> {
-        if self.evidence.commands.is_empty() {
+        if !self.has_acted() {
             return Ok(());
         }
-        let line = self.line();
-        self.coverage.entry("stage: headlines").or_default().applied += 1;
-        self.coverage.entry("stage: badges").or_default().applied += line.badges.len() as u64;
-
-        self.check_headline(&line.text)?;
-        for badge in &line.badges {
-            let verdict = badges::holds(&badge.label, &self.evidence, self.playback.run().focus());
-            self.judge("badge", &badge.label, verdict)?;
+        let shown = self.shown();
+        for fault in shown.symptoms.iter().filter(|one| one.is_fault()).take(CHECKED_FAULTS) {
+            let verdict = symptoms::holds(fault, &self.evidence, self.playback.run().focus());
+            self.coverage.entry("stage: faults").or_default().applied += u64::from(verdict.is_some());
+            if verdict == Some(false) {
+                return Err(self.located(&format!("the fault is not there: {fault:?}")));
+            }
         }
         self.check_counters()
     }
@@ -195,7 +166,9 @@ impl Session {
     fn check_counters(&mut self) -> Result<(), String> {
         let run = self.playback.run();
         let backlogs = read_backlogs(run.focus(), &self.evidence.counts);
-        for counter in StageTab::ALL.into_iter().flat_map(|tab| counters(run, tab)) {
+        let all = Vec::from_iter(StageTab::ALL.into_iter().flat_map(|tab| counters(run, tab)));
+        counters::add_up(&all, &self.evidence).map_err(|problem| self.located(&problem))?;
+        for counter in all {
             let Some(expected) = counters::expected(&counter, &self.evidence, backlogs.as_ref(), run.focus()) else {
                 continue;
             };
@@ -221,21 +194,6 @@ impl Session {
             return Err(self.located(&format!("the link opens another run ({problems:?})")));
         }
         Ok(())
-    }
-
-    fn check_headline(&self, text: &str) -> Result<(), String> {
-        let verdict = headlines::holds(text, &self.evidence, self.playback.run().focus());
-        self.judge("headline", text, verdict)
-    }
-
-    fn judge(&self, what: &str, text: &str, verdict: Option<bool>) -> Result<(), String> {
-        match verdict {
-            Some(true) => Ok(()),
-            Some(false) => Err(self.located(&format!("the {what} “{text}” is false"))),
-            None => Err(self.located(&format!(
-                "the {what} “{text}” does not fit the last action, or is unknown"
-            ))),
-        }
     }
 
     /// Adds the time to a problem, and the link that shows it.

@@ -24,12 +24,14 @@ const GAPS_US: [Micros; 6] = [0, 200_000, 1_000_000, 2_000_000, 6_000_000, 15_00
 /// The moment at which the free mode opens.
 const READY_US: Micros = 4_000_000;
 
-/// Plays the session of a seed. Returns what was checked, or the first false sentence with its link.
+/// Plays the session of a seed. Returns what was checked, or the first false value with its link.
 pub fn play(seed: u64) -> Result<Coverage, String> {
     let mut random = Random::named(seed, "stage");
     let mut of_controls = Random::named(seed, "controls");
     let mut of_rows = Random::named(seed, "rows");
-    let mut session = open(&mut random)?;
+    // Every second session has the run of a tab, and uses mostly that tab's controls.
+    let own_tab = StageTab::ALL.get(Random::named(seed, "tab").below(8) as usize).copied();
+    let mut session = open(&mut random, own_tab)?;
     for _ in 0..PRESSES {
         let run = session.playback.run();
         let mut intents = buttons(run);
@@ -40,9 +42,9 @@ pub fn play(seed: u64) -> Result<Coverage, String> {
         // Between the buttons come up to three controls, which have a generator of their own.
         for _ in 0..of_controls.below(4) {
             session.watch(*pick(&mut of_controls, &GAPS_US))?;
-            session
-                .playback
-                .execute(Intent::OpenTab(*pick(&mut of_controls, &StageTab::ALL)));
+            let any_tab = *pick(&mut of_controls, &StageTab::ALL);
+            let tab = own_tab.filter(|_| of_controls.below(4) > 0).unwrap_or(any_tab);
+            session.playback.execute(Intent::OpenTab(tab));
             let all = controls(&session.playback, &session.shown());
             if !all.is_empty()
                 && let Some(intent) = operate(pick(&mut of_controls, &all), &mut of_controls)
@@ -59,6 +61,7 @@ pub fn play(seed: u64) -> Result<Coverage, String> {
         session.compare_fixes(&Fix::ALL)?;
     }
     session.check_link()?;
+    session.watch_until_result()?;
     Ok(session.coverage)
 }
 
@@ -66,8 +69,11 @@ fn pick<'a, T>(random: &mut Random, all: &'a [T]) -> &'a T {
     &all[random.below(all.len() as u32) as usize]
 }
 
-fn open(random: &mut Random) -> Result<Session, String> {
+fn open(random: &mut Random, tab: Option<StageTab>) -> Result<Session, String> {
     let (id, _) = pick(random, &BUILT_IN);
+    if let Some(tab) = tab {
+        return Session::open(&format!("v1;scenario={}", tab.scenario_id()), READY_US);
+    }
     let lesson = Scenario::built_in(id).expect("invariant scenario-is-valid");
     if lesson.steps.is_empty() || random.below(2) == 0 {
         return Session::open([FREE_MODE, LOADED_CLUSTER][id.len() % 2], READY_US);
@@ -90,11 +96,16 @@ fn operate(control: &Control, random: &mut Random) -> Option<Intent> {
         Widget::Choice(options) => Some(pick(random, &options).2.clone()),
         Widget::Stepper { less, more, set, .. } => match set.filter(|_| random.below(2) == 0) {
             Some(set) => Some(set(format!("{} ms", random.below(8_000)))),
-            None => pick(random, &[less, more]).clone(),
+            None => {
+                // Quick presses are one change.
+                let steps = pick(random, &[less, more]).clone();
+                let presses = *pick(random, &[1, 1, 1, 4]);
+                steps.into_iter().take(presses).next_back().map(|(_, intent)| intent)
+            }
         },
         Widget::Slider { max, set, .. } => Some(set(random.below(max + 1))),
         Widget::Name { set, .. } => Some(set((*pick(random, &NAMES)).to_owned())),
-        Widget::Menu(_) => None,
+        Widget::Menu(_) | Widget::Link(_) => None,
     }
 }
 

@@ -1,15 +1,18 @@
-//! Presses each pair of buttons, opens old links, and shows that the check rejects false sentences.
+//! Presses each pair of buttons, opens old links, and shows that the check rejects false values.
 
+use super::milestones::Witness;
 use super::{Session, play};
 use partitura_engine::base::{BrokerId, Micros, SECOND};
 use partitura_engine::observe::LagTrend;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_lesson::ViewId;
-use partitura_run::Run;
 use partitura_run::controls::intent::Intent;
 use partitura_run::controls::preset::Preset::{self, *};
 use partitura_run::controls::stage::{Fix, FixTrend};
+use partitura_run::derived::milestone::{About, LagCause, Load, Milestone};
 use partitura_run::plan::free_mode::LOADED_CLUSTER;
+use partitura_run::{Run, Side};
+use partitura_scene::status_line::StatusLine;
 use rayon::prelude::*;
 
 /// Presses buttons in the free mode, each followed by its number of seconds.
@@ -21,6 +24,23 @@ fn after(presses: &[(Preset, u64)]) -> Session {
         session.watch(seconds * SECOND).unwrap();
     }
     session
+}
+
+fn headline(session: &Session) -> String {
+    StatusLine::from_playback(&session.playback, Side::Left, &session.shown().symptoms)
+        .unwrap()
+        .text
+}
+
+/// Plays on to the result of the last gesture, and returns its sentence.
+fn result(session: &mut Session) -> String {
+    session.watch_until_result().unwrap();
+    headline(session)
+}
+
+fn has_caught_up(session: &Session) -> bool {
+    let mut all = session.playback.run().projections().milestones.all();
+    all.any(|one| matches!(one.about, About::Load(Load::CaughtUp { .. })))
 }
 
 /// The presses after which a remedy is offered.
@@ -72,7 +92,7 @@ fn a_lag_is_recounted_in_the_log_of_an_unclean_leader() {
                 replication.factor=2;replica.assignment=1:2;@5=crash:b2;@30=crash:b1;@30=start:b2;@30=consumers:0";
     let mut session = Session::open(link, 40 * SECOND).unwrap();
     let lag = session.evidence.lag(0);
-    session.advance_to(45 * SECOND);
+    session.advance_to(45 * SECOND).unwrap();
     assert!(session.evidence.lag(0) > lag + 400);
 }
 
@@ -97,90 +117,119 @@ fn a_row_of_fixes_is_checked_against_its_own_run() {
 
 #[test]
 fn a_hot_key_is_not_blamed_for_a_poison_pill() {
-    let session = after(&[(PoisonPill, 2), (HotKey, 8)]);
-    let line = session.line();
-    assert_eq!(line.text, "P1 falls behind, because it gets the hot key anna");
-    assert_eq!(line.badges[0].label, "A failing record blocks P0");
-    let problem = session
-        .check_headline("P0 falls behind, because it gets the hot key anna")
-        .unwrap_err();
-    assert!(problem.contains("is false"), "{problem}");
+    let mut session = after(&[(PoisonPill, 2), (HotKey, 0)]);
+    assert_eq!(
+        result(&mut session),
+        "P1 falls behind, because it gets the hot key anna"
+    );
+
+    let focus = session.playback.run().focus();
+    let witness = Witness {
+        evidence: &session.evidence,
+        focus,
+        gesture_us: 0,
+    };
+    let blames = |partition| {
+        let cause = LagCause::HotKeys(vec![(focus.dictionary().find_key("anna").unwrap(), partition)]);
+        let about = About::Load(Load::FallsBehind { partition, cause });
+        witness.confirms(&Milestone {
+            at_us: focus.now(),
+            about,
+            timer: None,
+        })
+    };
+    assert_eq!([0, 1].map(blames), [false, true]);
 }
 
 #[test]
-fn a_broker_that_has_missed_nothing_fetches_nothing() {
-    let session = after(&[(CrashLeader, 2), (RestartBroker, 3)]);
-    assert_eq!(session.line().text, "Broker 3 restarts, and serves no clients yet");
+fn a_backlog_without_a_leader_does_not_shrink() {
+    let link = "v1;scenario=stage;replication.factor=1;min.insync.replicas=1;rate=90;max.partition.fetch.bytes=1000;\
+        @15=rate:0;@15=crash:b1";
+    let mut session = Session::open(link, 20 * SECOND).unwrap();
+    let progress = session.playback.run().focus().progress();
     assert!(
-        session
-            .check_headline("Broker 3 has restarted, and must fetch what it has missed in P0")
-            .is_err()
+        progress.iter().any(|one| !one.has_leader && one.waiting > 20),
+        "{progress:?}"
     );
-    assert!(
-        session
-            .check_headline("Broker 3 crashed, so broker 1 now leads P0")
-            .is_err()
-    );
+    session.compare_fixes(&[Fix::Nothing]).unwrap();
 }
 
 #[test]
 fn a_fix_is_named() {
-    let mut session = after(&[(PoisonPill, 2), (FixBug, 1)]);
-    assert_eq!(
-        session.line().text,
-        "The bug is fixed, but P0 waits for the next attempt"
-    );
-    session.watch(5 * SECOND).unwrap();
-    assert_eq!(session.line().text, "The bug is fixed, so P0 continues");
-    assert!(session.check_headline("The group 'app' is ready").is_err());
+    assert_eq!(result(&mut after(&[(PoisonPill, 8), (FixBug, 0)])), "P0 is read again");
 }
 
 #[test]
 fn a_second_crash_ends_the_majority() {
     for gap in [2, 15] {
-        let mut session = after(&[(CrashLeader, gap), (CrashLeader, 15)]);
-        let line = session.line();
-        assert_eq!(
-            line.text,
-            "Broker 1 crashed, so the controllers lost their majority, and P0 gets no new leader"
-        );
-        assert_eq!(line.badges[0].label, "Writes wait");
-
+        let mut session = after(&[(CrashLeader, gap), (CrashLeader, 0)]);
+        assert!(result(&mut session).starts_with("The controllers have no majority"));
         session.press(Intent::Try(RestartBroker)).unwrap();
-        session.watch(30 * SECOND).unwrap();
-        assert_eq!(
-            session.line().text,
-            "Brokers 1 and 3 have restarted, and are back in the ISR"
-        );
+        assert!(result(&mut session).contains("with 3 of 3 replicas in sync"));
     }
 }
 
 #[test]
-fn a_double_press_is_one_action_with_the_commands_of_both() {
+fn a_double_press_is_one_gesture() {
     // Broker 3 is too old for the metadata log, and ends at once. So the second press starts only that one.
     let link = "v1;scenario=upgrade;step=7;@106=hold-script";
     let mut session = Session::open(link, 107 * SECOND).unwrap();
     session.press(Intent::Try(RestartBroker)).unwrap();
     session.press(Intent::Try(RestartBroker)).unwrap();
-    assert_eq!(session.line().text, "Broker 2 restarts, and serves no clients yet");
+    let all = session.playback.run().projections().milestones.all();
+    assert_eq!(all.filter(|one| matches!(one.about, About::Gesture { .. })).count(), 1);
 }
 
 #[test]
-fn a_lag_that_has_not_fallen_since_the_salt_has_not_caught_up() {
-    let link = "v1;scenario=kafka-or-rabbitmq;step=3;@32.2=hold-script;@32.2=consumers:4;@33.2=cut:b1:b3;\
-        @33.2=rate:5;@33.2=keys:hot:80;@35.2=key:salt:6:pdf.job";
-    let mut session = Session::open(link, 35_700_000).unwrap();
-    session.watch(SECOND / 2).unwrap();
-    assert_eq!(session.line().text, "The salt spreads pdf.job over 3 partitions");
+fn links_that_once_had_a_false_headline_pass() {
+    let links = [
+        // The lag has not fallen since the salt.
+        "v1;scenario=kafka-or-rabbitmq;step=3;@32.2=hold-script;@32.2=consumers:4;@33.2=cut:b1:b3;\
+            @33.2=rate:5;@33.2=keys:hot:80;@35.2=key:salt:6:pdf.job"
+            .to_owned(),
+        // A heartbeat that the cut has delayed unfences broker 1 after its pause.
+        format!("{LOADED_CLUSTER};@4.2=cut:b1:b2;@19.2=heal;@19.2=pause:b1"),
+        // The rolling restart has stopped another broker, and starts it again.
+        format!(
+            "{LOADED_CLUSTER};@6=rolling-restart;@12=power-cut:b2;@18=start:b2;@25.2=power-cut:b1;@27.2=lose-disk:b1"
+        ),
+    ];
+    for link in links {
+        let mut session = Session::open(&link, 19 * SECOND).unwrap();
+        assert_eq!(session.watch(40 * SECOND), Ok(()));
+    }
 }
 
 #[test]
-fn writes_to_a_deposed_leader_do_not_wait_for_a_controller() {
-    // A heartbeat that the cut has delayed unfences broker 1 after its pause.
-    let link = format!("{LOADED_CLUSTER};@4.2=cut:b1:b2;@19.2=heal;@19.2=pause:b1");
-    let mut session = Session::open(&link, 19_200_000).unwrap();
-    session.watch(SECOND).unwrap();
-    assert_eq!(session.line().text, "Broker 1 is paused, so its heartbeats stop");
+fn an_old_link_gets_the_result_of_its_arguments() {
+    for (actions, expected) in [
+        ("@6=consumers:1", "1 consumer reads 3 partitions"),
+        (
+            "@6=key:salt:6;@8=key:subject",
+            "The records of anna have their plain key again",
+        ),
+        ("@6=key:salt:6:bella", "The records of bella now go to 3 partitions"),
+        (
+            "@6=consumers:3",
+            "You set the number of consumers to 3, but it was so already",
+        ),
+        (
+            "@6=start:b1",
+            "You started broker 1 again, but nothing changed: it runs already",
+        ),
+    ] {
+        let result = result(&mut Session::open(&format!("{LOADED_CLUSTER};{actions}"), 8 * SECOND).unwrap());
+        assert!(result.starts_with(expected), "{result}");
+    }
+}
+
+#[test]
+fn a_crash_at_the_worst_moment_holds_the_script() {
+    let mut session = Session::open("v1;scenario=broker-dies", 3 * SECOND).unwrap();
+    session.press(Intent::CrashAtWorstMoment(BrokerId(2))).unwrap();
+    session.watch(15 * SECOND).unwrap();
+    let running = [1, 2, 3].map(|id| session.playback.run().focus().is_running(BrokerId(id).into()));
+    assert_eq!(running, [true, false, true]);
 }
 
 #[test]
@@ -200,7 +249,7 @@ fn a_lag_that_retention_has_deleted_has_not_caught_up() {
             .progress
             .has_deleted_ahead
     );
-    assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
+    assert!(!has_caught_up(&session));
 }
 
 #[test]
@@ -222,7 +271,7 @@ fn an_action_that_holds_the_script_can_be_redundant() {
         .press(Intent::Act(parse_action("consumers:1").unwrap()))
         .unwrap();
     assert_eq!(
-        session.line().text,
+        headline(&session),
         "You set the number of consumers to 1, but it was so already"
     );
 }
@@ -237,80 +286,7 @@ fn a_lag_that_the_group_has_skipped_after_retention_has_not_caught_up() {
     let session = Session::open(&link, 35 * SECOND).unwrap();
     let hot = &session.playback.run().focus().view().partitions[1];
     assert!(hot.progress.waiting < 10 && !hot.progress.has_deleted_ahead, "{hot:?}");
-    assert_eq!(session.line().text, "The salt spreads anna over 3 partitions");
-}
-
-#[test]
-fn an_old_link_gets_the_headline_of_its_arguments() {
-    let cases = [
-        (
-            "@6=consumers:1",
-            "2 consumers are removed, which leaves 1",
-            "A consumer was added, and takes a share of the partitions",
-        ),
-        (
-            "@6=key:salt:6;@8=key:subject",
-            "The salt is gone: records have their plain keys again",
-            "The key anna is hot: most records go to P1",
-        ),
-        (
-            "@6=key:salt:6:bella",
-            "The salt spreads bella over 3 partitions",
-            "The salt spreads anna over 3 partitions",
-        ),
-        (
-            "@6=redeploy-consumers:failure.policy=retry-topics,dead.letters=off",
-            "The consumers are redeployed with retry topics, but no DLQ",
-            "The consumers are redeployed with retry topics and a DLQ",
-        ),
-        (
-            "@5=key:none;@6=keys:hot:80",
-            "You changed the key distribution",
-            "The key anna now gets 80 % of the records",
-        ),
-        (
-            "@6=consumers:3",
-            "You set the number of consumers to 3, but it was so already",
-            "A consumer is added, for 3 in all",
-        ),
-        (
-            "@6=start:b1",
-            "You started broker 1 again, but nothing changed: it runs already",
-            "You started broker 1 again",
-        ),
-    ];
-    for (actions, right, wrong) in cases {
-        let session = Session::open(&format!("{LOADED_CLUSTER};{actions}"), 20 * SECOND).unwrap();
-        assert_eq!(session.line().text, right);
-        assert_eq!(session.check_headline(right), Ok(()));
-        assert!(session.check_headline(wrong).is_err(), "{wrong}");
-    }
-}
-
-#[test]
-fn a_crash_at_the_worst_moment_is_one_action_and_holds_the_script() {
-    let mut session = Session::open("v1;scenario=broker-dies", 3 * SECOND).unwrap();
-    session.press(Intent::CrashAtWorstMoment(BrokerId(2))).unwrap();
-    session.watch(15 * SECOND).unwrap();
-    let line = session.line();
-    assert!(line.text.starts_with("Broker 2 crashed, so"), "{line:?}");
-    assert_eq!(line.badges, []);
-}
-
-#[test]
-fn the_worst_moment_says_what_is_coming_and_then_what_is_lost() {
-    let mut session = Session::open("v1;scenario=stage;rate=4;acks=1;tab=failover", 19 * SECOND).unwrap();
-    session.press(Intent::CrashAtWorstMoment(BrokerId(3))).unwrap();
-    for _ in 0..2 {
-        session.watch(SECOND / 2).unwrap();
-        assert!(
-            session.line().text.ends_with("is about to crash"),
-            "{:?}",
-            session.line()
-        );
-    }
-    session.watch(10 * SECOND).unwrap();
-    assert!(session.line().text.ends_with("1 acknowledged record is lost"));
+    assert!(!has_caught_up(&session));
 }
 
 #[test]
@@ -319,7 +295,7 @@ fn a_failure_policy_acts_from_now_on_in_a_lesson_too() {
     session
         .press(Intent::Set(Setting::FAILURE_POLICY, "skip".to_owned()))
         .unwrap();
-    assert_eq!(session.line().text, "From now on, a record that fails is skipped");
+    assert_eq!(headline(&session), "A record that fails is now skipped");
 }
 
 #[test]
@@ -332,9 +308,8 @@ fn a_menu_leaves_the_view_as_it_is() {
 #[test]
 fn a_button_that_needs_an_impossible_redeployment_is_not_offered() {
     let offers = |session: &Session, preset: Preset| preset.is_offered(session.playback.run());
-    let mut session = Session::open("v1;scenario=kafka-or-rabbitmq;step=1", 10 * SECOND).unwrap();
-    session.press(Intent::Try(PoisonPill)).unwrap();
-    assert!(!offers(&session, RetryTopics));
+    let session = Session::open("v1;scenario=kafka-or-rabbitmq;step=1", 10 * SECOND).unwrap();
+    assert!(offers(&session, FixBug) && !offers(&session, RetryTopics));
     let session = Session::open("v1;scenario=rebuild-state;step=1", 10 * SECOND).unwrap();
     assert!(!offers(&session, HotKey));
 }
@@ -348,7 +323,7 @@ fn a_poison_pill_is_offered_only_to_consumers_that_can_get_over_it() {
 }
 
 #[test]
-fn a_badge_is_true_of_the_very_partition_that_it_names() {
+fn a_fault_is_true_of_the_very_partition_that_it_names() {
     let cases = [
         // One consumer reads P0 and P1. The lag of P0 shrinks while that of P1 grows.
         (
@@ -364,12 +339,12 @@ fn a_badge_is_true_of_the_very_partition_that_it_names() {
     for (link, second) in cases {
         let mut session = Session::open(&link, second * SECOND).unwrap();
         session.watch(16 * SECOND).unwrap();
-        assert!(session.coverage["stage: badges"].applied > 0, "{link}");
+        assert!(session.coverage["stage: faults"].applied > 0, "{link}");
     }
 }
 
 #[test]
-fn a_deposed_leader_or_coordinator_causes_no_false_badge() {
+fn a_deposed_leader_or_coordinator_causes_no_false_fault() {
     let cases = [
         // The old leader acknowledges writes, while its successor is down.
         (
@@ -385,7 +360,7 @@ fn a_deposed_leader_or_coordinator_causes_no_false_badge() {
     for (link, second) in cases {
         let mut session = Session::open(&format!("v1;scenario={link}"), second * SECOND).unwrap();
         session.watch(5 * SECOND).unwrap();
-        assert!(session.coverage["stage: badges"].applied > 0, "{link}");
+        assert!(session.coverage["stage: faults"].applied > 0, "{link}");
     }
 }
 
@@ -394,20 +369,6 @@ fn a_former_owner_does_not_make_a_partition_fall_behind() {
     let actions = "@33.6=hold-script;@33.7=crash:b1;@34.7=consumers:4;@36.7=crash:b2;@51.7=start:b1;@51.7=start:b2;@66.7=crash:b2";
     let mut session = Session::open(&format!("v1;scenario=slow-not-dead;{actions}"), 67 * SECOND).unwrap();
     assert_eq!(session.watch(5 * SECOND), Ok(()));
-}
-
-#[test]
-fn a_majority_can_return_while_a_broker_stays_down() {
-    // The rolling restart has stopped another broker, and starts it again.
-    let actions = "@6=rolling-restart;@12=power-cut:b2;@18=start:b2;@25.2=power-cut:b1;@27.2=lose-disk:b1";
-    let mut session = Session::open(&format!("{LOADED_CLUSTER};{actions}"), 27_200_000).unwrap();
-    assert!(
-        session.line().text.ends_with("have no majority"),
-        "{:?}",
-        session.line()
-    );
-    session.watch(5 * SECOND).unwrap();
-    assert!(!session.line().text.contains("majority"));
 }
 
 #[test]
@@ -441,7 +402,7 @@ fn a_partition_catches_up_only_while_its_own_lag_shrinks() {
 }
 
 #[test]
-fn random_presses_show_only_true_sentences() {
+fn random_presses_show_only_true_values() {
     assert_eq!((0..6).into_par_iter().find_map_any(|seed| play(seed).err()), None);
 }
 
@@ -468,7 +429,7 @@ mod sweep {
     use super::*;
 
     #[test]
-    fn each_pair_of_buttons_shows_only_true_sentences() {
+    fn each_pair_of_buttons_shows_only_true_values() {
         let pairs = Preset::ALL
             .into_iter()
             .flat_map(|first| Preset::ALL.map(|second| (first, second)));

@@ -1,8 +1,9 @@
 //! What the controls of the stage do to a run: commands for the running system, or else a new run.
 
-use super::StageTab;
+use super::group::{self, CommitTime};
 use super::keys::{self, KeyLoad, NamedKey};
 use crate::derived::capacity::ConsumerCapacity;
+use crate::derived::milestone::{About, Finding};
 use crate::derived::remedy::SettingChange;
 use crate::plan::live_change::{check_typed, live_commands};
 use crate::{Plan, Run};
@@ -21,14 +22,13 @@ const THROTTLED_SHARE: f64 = 0.6;
 /// The second part of a compound key, and the number of its values.
 const PART: &str = "country";
 const PART_VALUES: u32 = 4;
-/// *Next* looks a little further ahead than this.
 const MAX_BACKOFF_MS: f64 = 30e3;
 const FLAKY_PERCENT: &str = "30";
 /// A key outside the hot partition, so that the poison pill does not wait behind the backlog.
 const POISON_KEY: &str = "pill";
 
 /// The settings that a new run takes over from the one before.
-const KEPT: [&Setting; 16] = [
+const KEPT: [&Setting; 19] = [
     Setting::TOPIC,
     Setting::GROUP_ID,
     Setting::OWN_KEYS,
@@ -40,6 +40,9 @@ const KEPT: [&Setting; 16] = [
     Setting::PARTITIONS,
     Setting::CONSUMERS,
     Setting::PROCESSING_MS,
+    Setting::ENABLE_AUTO_COMMIT,
+    Setting::COMMIT,
+    Setting::PARTITION_ASSIGNMENT_STRATEGY,
     Setting::ACKS,
     Setting::MIN_INSYNC_REPLICAS,
     Setting::UNCLEAN_LEADER_ELECTION_ENABLE,
@@ -64,6 +67,12 @@ pub enum StageChange {
     Send(RecordKind),
     /// Starts or stops the stream of records.
     Stream(bool),
+    /// Sets when the consumers commit.
+    Commit(CommitTime),
+    /// Chooses cooperative rebalancing, or eager.
+    Cooperative(bool),
+    /// Starts or stops a second group of the topic.
+    SecondGroup(bool),
     /// Gives each partition this many replicas.
     Replicas(usize),
     /// Sets the state of the service that the consumers call.
@@ -74,9 +83,13 @@ pub enum StageChange {
         count: u32,
         /// The seconds, as they were typed: `1.5 s`.
         backoff: String,
+        /// Whether each wait is twice the one before.
+        is_exponential: bool,
     },
-    /// Starts a calm run for this tab, with the user's names.
-    StartAgain(StageTab),
+    /// Starts a new run with the present settings, and with these.
+    NewRun(Vec<SettingChange>),
+    /// Starts a calm run, with the user's names.
+    StartAgain,
 }
 
 /// A change of one key.
@@ -156,6 +169,19 @@ impl StageChange {
         }
     }
 
+    /// Returns a new run with the change that `run` has just been unable to make, if that is its newest milestone.
+    pub fn after_refusal(run: &Run) -> Option<Self> {
+        let About::Result(result) = &run.projections().milestones.all().next_back()?.about else {
+            return None;
+        };
+        let Command::RedeployConsumers(fields) = run.world().last_not_done()?.command.split().1 else {
+            return None;
+        };
+        let value = |(name, value): &(String, Option<String>)| Some((Setting::named(name).ok()?, value.clone()?));
+        let change = Self::NewRun(fields.0.iter().map(value).collect::<Option<_>>()?);
+        (matches!(result.finding, Finding::NotDone { .. }) && change.is_possible(run)).then_some(change)
+    }
+
     /// Names the change, for *Undo*.
     pub(crate) fn description(&self) -> String {
         match self {
@@ -165,10 +191,14 @@ impl StageChange {
             Self::Key(..) | Self::AddKey(_) | Self::Keyless(_) => "the change of the keys",
             Self::Send(_) => "the record that you sent",
             Self::Stream(_) => "the change of the stream",
+            Self::Commit(_) => "the change of the commit",
+            Self::Cooperative(_) => "the change of the rebalancing",
+            Self::SecondGroup(_) => "the change of the second group",
             Self::Replicas(_) => "the change of the replicas",
             Self::Service(_) => "the change of the service",
             Self::Retries { .. } => "the change of the retries",
-            Self::StartAgain(_) => "“Start again”",
+            Self::NewRun(_) => "the new run",
+            Self::StartAgain => "“Start again”",
         }
         .to_owned()
     }
@@ -196,10 +226,12 @@ impl StageChange {
             })?,
             Self::Keyless(is_keyless) => vec![(Setting::KEY, if *is_keyless { "none" } else { "subject" }.to_owned())],
             Self::Stream(false) => vec![(Setting::RATE, "0".to_owned())],
-            Self::Stream(true) => vec![(
-                Setting::RATE,
-                load()?.usual_rate(focus).unwrap_or(STREAM_RATE).to_string(),
-            )],
+            Self::Stream(true) => {
+                let of_scenario =
+                    Some(run.scenario().setup.topics[0].workload.rate.per_second).filter(|rate| *rate > 0);
+                let rate = load()?.usual_rate(focus).or(of_scenario).unwrap_or(STREAM_RATE);
+                vec![(Setting::RATE, rate.to_string())]
+            }
             Self::Service(state) => {
                 let percent = if *state == ServiceState::Flaky {
                     FLAKY_PERCENT
@@ -207,23 +239,35 @@ impl StageChange {
                     "0"
                 };
                 let downstream = if *state == ServiceState::Down { "down" } else { "up" };
-                let mut values = vec![(Setting::FAILURE_PERCENT, percent), (Setting::DOWNSTREAM, downstream)];
-                // The headline is about the last command.
-                if *state == ServiceState::Flaky {
-                    values.reverse();
-                }
-                Vec::from_iter(values.into_iter().map(|(setting, value)| (setting, value.to_owned())))
+                vec![
+                    (Setting::FAILURE_PERCENT, percent.to_owned()),
+                    (Setting::DOWNSTREAM, downstream.to_owned()),
+                ]
             }
-            Self::Retries { count, backoff } => {
-                let delays = vec![backoff_ms(backoff)?.to_string(); *count as usize];
+            Self::Retries {
+                count,
+                backoff,
+                is_exponential,
+            } => {
+                let (first_ms, factor) = (backoff_ms(backoff)?, if *is_exponential { 2_u32 } else { 1 });
+                let delay = |retry| {
+                    first_ms
+                        .saturating_mul(factor.saturating_pow(retry))
+                        .min(MAX_BACKOFF_MS as u32)
+                };
+                let delays = Vec::from_iter((0..*count).map(|retry| delay(retry).to_string()));
                 vec![(Setting::RETRY_DELAYS_MS, delays.join(","))]
             }
+            Self::Commit(time) => time.values(),
+            Self::Cooperative(is_on) => vec![group::assignor(*is_on)],
+            Self::SecondGroup(is_on) => return Ok(Effect::Live(vec![group::switch_second_group(focus, *is_on)])),
             Self::Send(kind) => return send(run, *kind).map(Effect::Live),
             Self::Replicas(count) => return Ok(Effect::Live(reassignments(focus, *count))),
-            Self::StartAgain(tab) => return calm_run(run, *tab),
+            Self::NewRun(values) => return changed_run(run, values),
+            Self::StartAgain => return calm_run(run),
         };
-        let values = Vec::from_iter(values.iter().map(|(setting, value)| (*setting, value.as_str())));
-        match commands_for(run, &values)? {
+        let borrowed = Vec::from_iter(values.iter().map(|(setting, value)| (*setting, value.as_str())));
+        match commands_for(run, &borrowed)? {
             Some(commands) => Ok(Effect::Live(commands)),
             None => changed_run(run, &values),
         }
@@ -325,8 +369,7 @@ pub(crate) fn send(run: &Run, kind: RecordKind) -> Result<Vec<Command>, String> 
 /// Returns the commands that give each partition `count` replicas. A leader keeps its partition.
 fn reassignments(focus: Focus, count: usize) -> Vec<Command> {
     let mut commands = Vec::new();
-    // The stage shows the first partition, so the headline should be about that.
-    for partition in focus.view().partitions.iter().rev() {
+    for partition in &focus.view().partitions {
         let candidates = partition.leader.iter().chain(&partition.replicas).copied();
         let mut replicas: Vec<BrokerId> = Vec::new();
         for broker in candidates.chain((1..=focus.setup().brokers).map(BrokerId)) {
@@ -341,7 +384,7 @@ fn reassignments(focus: Focus, count: usize) -> Vec<Command> {
 }
 
 /// Returns a new run with the settings that `run` has now, and with `values`.
-fn changed_run(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Effect, String> {
+fn changed_run(run: &Run, values: &[SettingChange]) -> Result<Effect, String> {
     let mut all = Vec::from_iter(KEPT.map(|setting| (setting, run.value(setting))));
     if let Some(first) = run.focus().view().partitions.first() {
         all.push((Setting::REPLICATION_FACTOR, first.replicas.len().to_string()));
@@ -359,16 +402,15 @@ fn changed_run(run: &Run, values: &[(&'static Setting, &str)]) -> Result<Effect,
 }
 
 /// Returns a new run without the user's changes, but with their names.
-fn calm_run(run: &Run, tab: StageTab) -> Result<Effect, String> {
+fn calm_run(run: &Run) -> Result<Effect, String> {
+    new_run(run, run.plan().unchanged(), names_of(run))
+}
+
+/// Returns the names of the shown topic, of its keys and of the shown group.
+pub(crate) fn names_of(run: &Run) -> Vec<SettingChange> {
     let mut values = Vec::from([Setting::TOPIC, Setting::GROUP_ID].map(|setting| (setting, run.value(setting))));
     values.extend(KeyLoad::new(run.focus()).map(|load| (Setting::OWN_KEYS, load.names())));
-    // These tabs are about single records.
-    match tab {
-        StageTab::Keys => {}
-        StageTab::Failover => values.push((Setting::RATE, "4".to_owned())),
-        StageTab::Retries => values.push((Setting::RATE, "0".to_owned())),
-    }
-    new_run(run, run.plan().unchanged(), values)
+    values
 }
 
 fn new_run(run: &Run, mut plan: Plan, values: Vec<SettingChange>) -> Result<Effect, String> {

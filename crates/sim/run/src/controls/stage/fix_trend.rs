@@ -79,9 +79,11 @@ impl FixTrend {
 
         let growing = all.iter().filter(|one| shares_trend(one, LagTrend::Grows));
         let growing = Vec::from_iter(growing.filter(is_busiest).map(|one| one.partition));
+        // The backlog of a partition without a leader has no trend, because nothing arrives or leaves.
+        let is_stranded = all.iter().any(|one| !one.has_leader && one.waiting > 0);
         if !growing.is_empty() {
             Self::Grows(growing)
-        } else if with(LagTrend::Stays).any(|one| !shares_trend(one, LagTrend::Drains)) {
+        } else if is_stranded || with(LagTrend::Stays).any(|one| !shares_trend(one, LagTrend::Drains)) {
             Self::Stays
         } else if with(LagTrend::Drains).next().is_some() {
             Self::Drains

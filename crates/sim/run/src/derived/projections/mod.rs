@@ -4,13 +4,17 @@ pub(crate) mod captions;
 pub mod clients;
 pub(crate) mod failed_records;
 mod fetches;
+pub mod harm;
+pub mod important_events;
 pub mod keyless;
-pub mod last_action;
 mod lasting;
 pub mod milestones;
+pub(crate) mod open_gesture;
 pub mod other_brokers;
+pub(crate) mod press;
 pub mod reading;
 pub mod reason;
+pub(crate) mod rebalance;
 pub mod requests;
 pub mod round_trips;
 pub mod streams;
@@ -23,16 +27,19 @@ pub use watch::refusals::Refusals;
 use crate::RecordName;
 use crate::derived::headline::Headline;
 use crate::derived::history::{History, Mark};
+use crate::derived::milestone::Load;
 use crate::derived::why::Labels;
 use crate::time::landmark::{Landmark, Landmarks};
 use captions::Captions;
 use clients::ClientActivity;
 use failed_records::{FailedRecords, Reader};
 use fetches::Fetches;
+use harm::HarmWatch;
+use important_events::{ImportantEvents, mark_of};
 use keyless::KeylessRecords;
-use last_action::LastAction;
 use lasting::LastingConditions;
-use milestones::{Milestones, mark_of};
+use milestones::Milestones;
+use open_gesture::OpenGesture;
 use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::command::Region;
@@ -40,8 +47,10 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_format::counted;
 use partitura_lesson::Step;
+use press::Press;
 use reading::ProcessedRecords;
 use reason::RebalanceReasons;
+use rebalance::RebalanceWatch;
 use requests::ServiceRequests;
 use round_trips::RoundTrips;
 use streams::StreamActivity;
@@ -67,7 +76,11 @@ pub struct Projections {
     /// The records that the shown group has processed, for the panel *Read*.
     pub reading: ProcessedRecords,
     /// The last important events, for the panel *Events*.
+    pub important_events: ImportantEvents,
+    /// The milestones, for the stage's headline and for the holds.
     pub milestones: Milestones,
+    /// The harm to the records of the shown topic and group.
+    pub harm: HarmWatch,
     /// What happened to the failed records of the shown group.
     pub retries: FailedRecords,
     /// How records move from their keys to the consumers, for the view *Flow*.
@@ -96,7 +109,13 @@ pub struct Projections {
     pub captions: Captions,
     /// The records of all topics that were sent without a key.
     pub keyless: KeylessRecords,
-    pub(crate) last_action: Option<LastAction>,
+    pub(crate) rebalance: RebalanceWatch,
+    pub(crate) press: Option<Press>,
+    pub(crate) open_gesture: Option<OpenGesture>,
+    /// The last check of the run's state for milestones.
+    pub(crate) checked_us: Option<Micros>,
+    /// What the last milestone about the load has said.
+    pub(crate) told_load: Option<Load>,
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
     leader_changes: ShortMap<u16, LeaderChange>,
@@ -164,7 +183,10 @@ impl Projections {
             self.group = focus.group().consumer.group.clone();
             self.reading = ProcessedRecords::default();
             self.retries = FailedRecords::default();
-            self.last_action = None;
+            self.harm = HarmWatch::default();
+            self.rebalance = RebalanceWatch::default();
+            self.checked_us = None;
+            self.open_gesture = None;
             self.traffic.forget_group();
         }
 
@@ -276,9 +298,13 @@ impl Projections {
         if !matches!(event.node, NodeId::Consumer(_)) || focus.is_of_group(event) {
             let is_out_of_order = self.reading.absorb(event);
             self.traffic.absorb(event, focus, topic, is_out_of_order);
-            self.milestones.follow_records(event, focus, self.traffic.named.all());
-            if let Some(action) = &mut self.last_action {
-                action.absorb(event, focus);
+            let named = self.traffic.named.all();
+            self.milestones
+                .follow_records(event, focus, named, self.open_gesture.is_some());
+            self.harm.absorb(event, focus, named, is_out_of_order);
+            self.rebalance.absorb(event, focus, group);
+            if let Some(open) = &mut self.open_gesture {
+                open.absorb(event, focus, named);
             }
             if let NodeId::Consumer(number) = event.node
                 && let Some(app) = focus.consumer_app(number)
@@ -290,7 +316,8 @@ impl Projections {
                 self.retries.absorb(event, reader);
             }
         }
-        self.milestones.absorb(event, topic);
+        self.milestones.absorb(event, focus);
+        self.important_events.absorb(event, topic);
         match event.fact {
             Fact::HighWatermarkMoved { partition, to } if Some(partition.topic) == topic => {
                 let highest = self

@@ -164,7 +164,13 @@ fn lost_records(observed: &Observed) -> Option<Symptom> {
         Severity::Warning
     };
     let verb = if lost == 1 { "is" } else { "are" };
-    let mut sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
+    let is_acknowledged = observed.focus.acks() != Acks::None;
+    let record = if is_acknowledged {
+        "acknowledged record"
+    } else {
+        "sent record"
+    };
+    let mut sentence = format!("{} {verb} lost", counted(lost, record));
     // Name a weak `acks` setting, or a beginner would think that Kafka loses records by default.
     if let acks @ (Acks::None | Acks::Leader) = observed.focus.acks() {
         sentence = format!("with acks={}, {sentence}", acks.as_str());

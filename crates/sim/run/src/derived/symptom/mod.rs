@@ -27,6 +27,7 @@ pub use heat::Heat;
 pub use kind::{Severity, SymptomArea, SymptomKind};
 
 use crate::Run;
+use crate::derived::milestone::partition_names;
 use crate::derived::projections::Projections;
 use crate::derived::projections::watch::SymptomWatch;
 use crate::derived::why::Labels;
@@ -310,15 +311,6 @@ impl Observed<'_> {
 fn partitions_with(partitions: &[u16], one: &str, many: &str) -> String {
     let verb = if partitions.len() == 1 { one } else { many };
     format!("{} {verb}", partition_names(partitions))
-}
-
-/// Names the partitions, or counts them if there are more than two: `P1`, `P0 and P2`, `5 partitions`.
-fn partition_names(partitions: &[u16]) -> String {
-    match partitions {
-        [only] => format!("P{only}"),
-        [first, second] => format!("P{first} and P{second}"),
-        _ => format!("{} partitions", partitions.len()),
-    }
 }
 
 /// Returns a phrase such as `1 record waits` or `393 records wait`.

@@ -22,15 +22,20 @@ impl Playback {
     pub(super) fn try_out(&mut self, preset: Preset) -> IntentOutcome {
         // Finish a seek first, because an action on the way would change what the user has already seen.
         self.reach_moment();
+        if self.mode.is_stage() && !preset.is_due(self.run()) {
+            return IntentOutcome::Refused(preset.advice().to_owned());
+        }
         let actions = match preset.actions(self.run()) {
             Ok(actions) => actions,
             Err(reason) => return IntentOutcome::Refused(reason),
         };
         match self.act(&actions.commands, ActionOrigin::Button(preset)) {
             IntentOutcome::Done => {
-                self.stage.tab = Some(preset.tab());
-                self.pause_at = None;
-                self.set_playing(true);
+                // In the workbench, any button can change the run of a tab.
+                if !self.has_own_tab() {
+                    self.stage.tab = Some(preset.tab());
+                }
+                self.play_on();
                 // The headline of the stage says what has happened.
                 if self.mode.is_stage() {
                     IntentOutcome::Done

@@ -8,7 +8,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Course, Ink, Point, Rect, Route, Shape, id_of, path_along, text_at};
 use partitura_engine::observe::BrokerView;
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use std::rc::Rc;
 
 const WIRE_OPACITY: f64 = 0.6;
@@ -110,7 +110,7 @@ pub(super) fn draw_card(sheet: &mut Sheet, rect: Rect) {
     let elects = sheet
         .run
         .hold()
-        .is_some_and(|hold| hold.milestone.kind == MilestoneKind::LeaderElected);
+        .is_some_and(|hold| hold.step == MilestoneStep::LeaderElected);
     let mut shapes = symbols::card(rect, active.is_none() || !has_majority, elects.then_some(Ink::Crown));
     // Use the longest name that fits.
     shapes.push(Shape::Text(name.or(short.or(shortest, rect.w), rect.w)));

@@ -12,7 +12,7 @@ use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_format::{grouped, shortened, time_up};
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use partitura_run::derived::projections::traffic::{NamedRecord, Routes};
 use partitura_run::time::legs::{Leg, Stop};
 
@@ -226,7 +226,7 @@ pub(super) fn revealed(sheet: &Sheet, subject: KeyId) -> Revealed {
         .map(|leg| leg.held_at(sheet.now))
     {
         Some(None) => Revealed::Nothing,
-        Some(Some(MilestoneKind::Hashed)) => Revealed::Hash,
+        Some(Some(MilestoneStep::Hashed)) => Revealed::Hash,
         _ => Revealed::Remainder,
     }
 }

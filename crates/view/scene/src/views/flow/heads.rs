@@ -174,6 +174,8 @@ fn add_slots(sheet: &mut Sheet, flow: &Flow, layout: &Layout) {
         }
         sheet.slot_above(Slot::Topic, topic_left, topic_left + TOPIC_WIDTH);
         sheet.slot_above(Slot::Group, group_left, layout.output.right());
+    } else if sheet.has_controls(StageTab::Consumers) {
+        sheet.slot_above(Slot::Group, layout.strips.x, layout.output.right());
     } else if sheet.has_controls(StageTab::Retries) {
         let service_left = layout.output.right() - SERVICE_WIDTH;
         let left = layout.producers.as_ref().map_or(layout.keys.x, |card| card.rect.x);

@@ -109,7 +109,8 @@ impl<'r> Flow<'r> {
         // The other groups that read the topic get cursors too, if the picture is small enough.
         // A lesson step that restricts the details leaves them out, unless it is a close-up.
         let has_space = view.partitions.len() <= MAX_PARTITIONS_FOR_GROUPS && focus.groups().count() <= MAX_GROUPS;
-        if has_space && share_group.is_none() && (is_close_up || sheet.style.details.is_unrestricted()) {
+        let is_about_groups = is_close_up || sheet.style.stage_tab == Some(StageTab::Consumers);
+        if has_space && share_group.is_none() && (is_about_groups || sheet.style.details.is_unrestricted()) {
             let others = focus.groups().filter(|other| other.group != focus.group);
             // A group needs consumers: simulated ones, or real clients that have connected.
             let running = others.filter(|other| other.own_apps().next().is_some() || other.is_group_of_real_clients());

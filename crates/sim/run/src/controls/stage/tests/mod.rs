@@ -6,6 +6,7 @@ use super::*;
 use crate::Run;
 use crate::controls::intent::{Intent, UndoDirection};
 use crate::controls::preset::Preset;
+use crate::derived::milestone::{About, Milestone, MilestoneStep};
 use crate::plan::free_mode::FREE_MODE;
 use crate::plan::link::{Link, LinkedPage};
 use crate::playback::{IntentOutcome, Playback};
@@ -67,19 +68,24 @@ impl Stage {
         metric.read(self.playback.run().focus(), None, key)
     }
 
-    /// Presses *Next* or *Back*, and returns the name of the milestone at which the stage stops.
-    fn step(&mut self, intent: Intent) -> Option<&'static str> {
+    /// Presses *Next* or *Back*, and returns the milestone at which the stage stops.
+    fn step(&mut self, intent: Intent) -> Option<Milestone> {
         if self.playback.execute(intent).outcome != IntentOutcome::Done {
             return None;
         }
         while self.playback.is_playing() || self.playback.seek().is_some() {
             self.frame();
         }
-        Some(self.playback.reached_milestone()?.milestone.kind.name())
+        self.playback
+            .shown_milestone(self.playback.run())
+            .or_else(|| self.playback.newest_milestone())
     }
 
-    fn steps(&mut self, intent: &Intent) -> Vec<&'static str> {
-        std::iter::from_fn(|| self.step(intent.clone())).take(20).collect()
+    /// Presses until a gesture or its result, and returns the steps on the way.
+    fn steps(&mut self, intent: &Intent) -> String {
+        let milestones = std::iter::from_fn(|| self.step(intent.clone()));
+        let between = milestones.take_while(|one| !matches!(one.about, About::Gesture { .. } | About::Result(_)));
+        Vec::from_iter(between.filter_map(|one| Some(format!("{:?}", one.step()?)))).join(" ")
     }
 
     fn link(&self) -> String {
@@ -265,7 +271,7 @@ fn start_again_keeps_only_the_names() {
     stage.set(Setting::TOPIC, "clicks");
     stage.adjust(StageChange::Key(0, KeyChange::Rename("puma".to_owned())));
     stage.adjust(StageChange::Key(0, KeyChange::Rate(30)));
-    stage.adjust(StageChange::StartAgain(StageTab::Keys));
+    stage.adjust(StageChange::StartAgain);
     assert_eq!(
         stage.rates(),
         named(&[("puma", 3), ("lamp", 3), ("pen", 3), ("mug", 3)])
@@ -275,31 +281,36 @@ fn start_again_keeps_only_the_names() {
 
 #[test]
 fn next_and_back_step_through_a_failover() {
-    let mut stage = Stage::open(FREE_MODE);
+    let mut stage = Stage::open("v1;scenario=stage-failover;tab=failover");
     stage.playback.execute(Intent::Try(Preset::CrashLeader));
     assert_eq!(
         stage.steps(&Intent::NextStep),
-        ["Timeout", "ISR", "Elect", "Reroute", "Resend"]
+        "SessionExpired IsrShrunk LeaderElected ProducerRerouted BufferSent"
     );
-    assert_eq!(stage.step(Intent::PreviousStep), Some("Reroute"));
-    assert_eq!(stage.step(Intent::PreviousStep), Some("Elect"));
-    assert_eq!(stage.playback.run().hold().unwrap().milestone.kind.name(), "Elect");
-    assert_eq!(stage.steps(&Intent::PreviousStep), ["ISR", "Timeout"]);
+    for step in [
+        MilestoneStep::BufferSent,
+        MilestoneStep::ProducerRerouted,
+        MilestoneStep::LeaderElected,
+    ] {
+        assert_eq!(stage.step(Intent::PreviousStep).unwrap().step(), Some(step));
+    }
+    assert_eq!(stage.playback.run().hold().unwrap().step, MilestoneStep::LeaderElected);
+    assert_eq!(stage.steps(&Intent::PreviousStep), "IsrShrunk SessionExpired");
     assert_eq!(stage.playback.run().now(), stage.playback.run().plan().actions[0].at_us);
 }
 
 #[test]
 fn a_record_that_fails_twice_succeeds_in_its_third_attempt() {
     for (policy, steps) in [
-        ("stop", "Write Fail Fail Process"),
-        ("retry-topics", "Write Fail Forward Fail Forward Process"),
-        ("skip", "Write Fail"),
+        ("stop", "Stored Failed Failed Processed"),
+        ("retry-topics", "Stored Failed Forwarded Failed Forwarded Processed"),
+        ("skip", "Stored Failed"),
     ] {
         let mut stage = Stage::open(&format!("{FREE_MODE};tab=retries"));
         stage.set(Setting::FAILURE_POLICY, policy);
         stage.play(5);
         stage.adjust(StageChange::Send(RecordKind::FailsTwice));
-        assert_eq!(stage.steps(&Intent::NextStep).join(" "), steps, "{policy}");
+        assert_eq!(stage.steps(&Intent::NextStep), steps, "{policy}");
     }
 }
 
@@ -311,8 +322,8 @@ fn a_poison_pill_reaches_the_dlq_after_the_chosen_retries() {
     stage.play(5);
     stage.adjust(StageChange::Send(RecordKind::PoisonPill));
     assert_eq!(
-        stage.steps(&Intent::NextStep).join(" "),
-        format!("Write{}", " Fail Forward".repeat(4))
+        stage.steps(&Intent::NextStep),
+        format!("Stored{}", " Failed Forwarded".repeat(4))
     );
 }
 
@@ -367,9 +378,18 @@ fn the_worst_moment_loses_records_only_with_acks_1_even_without_a_stream() {
 #[test]
 fn a_backoff_is_read_like_any_typed_number() {
     let mut stage = Stage::open(FREE_MODE);
-    for (typed, ms) in [("1,500 ms", "1500"), ("2,5", "2500"), ("0.25 s", "250")] {
+    for (typed, count, is_exponential, ms) in [
+        ("1,500 ms", 1, false, "1500"),
+        ("2,5", 2, false, "2500,2500"),
+        ("0.25 s", 3, true, "250,500,1000"),
+        ("10", 4, true, "10000,20000,30000,30000"),
+    ] {
         let backoff = typed.to_owned();
-        stage.adjust(StageChange::Retries { count: 1, backoff });
+        stage.adjust(StageChange::Retries {
+            count,
+            backoff,
+            is_exponential,
+        });
         assert_eq!(stage.playback.run().value(Setting::RETRY_DELAYS_MS), ms);
     }
 }

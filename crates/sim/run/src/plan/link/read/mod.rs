@@ -286,7 +286,7 @@ impl LinkReader {
             "control" => self.link.control = Some(control::read(&value)?),
             "tab" => {
                 let tab = StageTab::ALL.into_iter().find(|tab| tab.id() == value);
-                let tab = tab.ok_or("tab must be keys, failover or retries")?;
+                let tab = tab.ok_or("tab must be keys, consumers, failover or retries")?;
                 self.link.stage.get_or_insert_default().tab = tab;
             }
             "fixes" => self.link.stage.get_or_insert_default().fixes_us = Some(moment(&value)?),

@@ -5,7 +5,7 @@ use crate::drawing::{LABEL_MS, Sheet};
 use partitura_draw::symbols::Stack as Squares;
 use partitura_draw::{Course, Ink, Placement, Rect, Route, Shape, around};
 use partitura_format::{compact_down, grouped};
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use std::rc::Rc;
 
 /// The distance from one square to the next, in multiples of the font size.
@@ -40,7 +40,7 @@ fn inks(sheet: &mut Sheet, stack: &Stack, count: u64) -> Vec<Ink> {
 pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, stuck: u64) {
     let Some(bounds) = stack.layout.buffer else { return };
     let poured = stack
-        .hold(sheet, MilestoneKind::BufferSent)
+        .hold(sheet, MilestoneStep::BufferSent)
         .map_or(0.0, |hold| hold.progress(sheet.now));
     let stuck = stuck - (stuck as f64 * (poured / (1.0 - TRAVEL_SHARE)).min(1.0)) as u64;
     let count_width = sheet.font * COUNT_EMS[usize::from(!sheet.is_narrow())];
@@ -71,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, stack: &Stack, stuck: u64) {
 
 /// Sends the stuck records along `ribbon` in single file, in the hold before the new leader stores them.
 pub(super) fn pour(sheet: &mut Sheet, stack: &Stack, ribbon: &[Course]) {
-    let Some(hold) = stack.hold(sheet, MilestoneKind::BufferSent) else {
+    let Some(hold) = stack.hold(sheet, MilestoneStep::BufferSent) else {
         return;
     };
     let route = Rc::new(Route::along(ribbon));

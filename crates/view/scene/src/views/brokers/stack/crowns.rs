@@ -7,7 +7,7 @@ use crate::views::brokers::role::Role;
 use partitura_draw::symbols::{CrownState, crown};
 use partitura_draw::{Course, Point, Route, Shape, around};
 use partitura_engine::base::BrokerId;
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::milestone::{About, MilestoneStep};
 use std::rc::Rc;
 
 const TURN_RADIUS: f64 = 24.0;
@@ -63,7 +63,7 @@ fn place(sheet: &Sheet, shelf: &Shelf) -> (Point, f64) {
 
 /// Returns the crown on its way from the controller to the replica that it is about to elect.
 fn travelling(sheet: &Sheet, stack: &Stack) -> Option<Shape> {
-    let hold = stack.hold(sheet, MilestoneKind::LeaderElected)?;
+    let hold = stack.hold(sheet, MilestoneStep::LeaderElected)?;
     let About::Failover { to, .. } = hold.milestone.about else {
         return None;
     };

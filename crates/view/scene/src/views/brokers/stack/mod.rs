@@ -19,7 +19,7 @@ use layout::{Layout, Shelf};
 use partitura_draw::Strip;
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::ConsumerView;
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::milestone::{About, MilestoneStep};
 use partitura_run::time::holds::Hold;
 
 /// Up to this many brokers all get a row, even those without a replica.
@@ -47,11 +47,11 @@ impl Stack<'_> {
     }
 
     /// The hold that the playback is in, if that shows this milestone of this partition.
-    fn hold(&self, sheet: &Sheet, kind: MilestoneKind) -> Option<Hold> {
+    fn hold(&self, sheet: &Sheet, kind: MilestoneStep) -> Option<Hold> {
         let hold = sheet.run.hold()?;
         let index = self.row.partition.index;
         let is_own = matches!(hold.milestone.about, About::Failover { partition, .. } if partition == index);
-        (is_own && hold.milestone.kind == kind).then_some(hold)
+        (is_own && hold.step == kind).then_some(hold)
     }
 
     /// The broker that has the crown. Without a leader, it stays with the last one.

@@ -9,7 +9,7 @@ use super::Flow;
 use super::layout::Layout;
 use super::output::Output;
 use super::partitions::Row;
-use crate::drawing::{Click, ConsumerLook, Sheet};
+use crate::drawing::{Click, ConsumerLook, Sheet, Slot};
 use crate::target::Target;
 use crate::worst_first::sort_by_cached_key;
 use members::{Member, members};
@@ -18,6 +18,7 @@ use partitura_draw::{Point, RecordLook, Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_format::percent_rounded;
 use partitura_lesson::ViewId;
+use partitura_run::controls::stage::StageTab;
 
 /// The most cards in a picture.
 const MAX_CARDS: usize = 12;
@@ -26,6 +27,8 @@ const FILL: f64 = 0.88;
 /// The most height of a card, in multiples of the font size. A narrow one in a close-up has two lines below its symbol.
 const MAX_HEIGHT_EMS: f64 = 4.0;
 const MAX_UPRIGHT_HEIGHT_EMS: f64 = 5.0;
+/// The space for the buttons below a card, in pixels.
+const BUTTONS_HEIGHT: f64 = 35.0;
 const WORKERS_PADDING: f64 = 4.0;
 /// Tells the records that workers have in hand from those in the log.
 const IN_HAND: u16 = Row::INSTANCE + (1 << 14);
@@ -120,13 +123,20 @@ pub(super) fn lay_out(sheet: &Sheet, flow: &Flow, layout: &Layout) -> Vec<Card> 
         max_height(sheet)
     };
     let max_height = usual_height.max(most_workers as f64 * Workers::PITCH + 2.0 * WORKERS_PADDING);
-    let is_aligned = members.len() == rows.len();
+    // On the tab *Consumers* the cards keep their places when the partitions move, and have their buttons below them.
+    let has_buttons = sheet.style.stage_tab == Some(StageTab::Consumers);
+    let is_aligned = members.len() == rows.len() && !has_buttons;
+    let below = if has_buttons && pitch >= 2.0 * BUTTONS_HEIGHT {
+        BUTTONS_HEIGHT
+    } else {
+        0.0
+    };
     let card = |(index, member): (usize, Member)| {
         let (space, y) = if is_aligned {
             // The card is centred on the line to the row's only reader.
             (rows[index].all, rows[index].line_y(0, 1))
         } else {
-            let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch);
+            let space = Rect::new(0.0, column.y + pitch * index as f64, 0.0, pitch - below);
             (space, space.centre().y)
         };
         let height = (FILL * space.h).min(max_height).floor();
@@ -197,6 +207,10 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
         sheet.hotspot(id, *rect, description, click).value = card.symbol.busy.map(|busy| (100.0 * busy).round() as u64);
     }
 
+    if sheet.style.stage_tab == Some(StageTab::Consumers) {
+        add_slots(sheet, cards);
+    }
+
     // A step can highlight the group as a whole.
     let of_shown_group = cards
         .iter()
@@ -206,6 +220,18 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
         sheet.target(Target::Group, bounds);
         if flow.share_group.is_some() {
             sheet.drawing.targets.push(("share groups".to_owned(), bounds));
+        }
+    }
+}
+
+/// Keeps a place for the buttons of each of the shown group's consumers, below its card, if there is space.
+fn add_slots(sheet: &mut Sheet, cards: &[Card]) {
+    const GAP: f64 = 3.0;
+    for card in cards.iter().filter(|card| card.is_of_shown_group()) {
+        let rect = Rect::new(card.rect.x, card.rect.bottom() + GAP, card.rect.w, BUTTONS_HEIGHT - GAP);
+        let has_space = rect.bottom() <= sheet.size.1 && cards.iter().all(|other| !other.rect.overlaps(&rect));
+        if has_space && let Some(NodeId::Consumer(number)) = card.node() {
+            sheet.slot(Slot::Consumer(number), rect);
         }
     }
 }

@@ -15,7 +15,7 @@ use partitura_draw::{Ink, Placement, Point, Shape, around};
 use partitura_engine::base::KeyId;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_lesson::ViewId;
-use partitura_run::derived::projections::milestones::MilestoneKind;
+use partitura_run::derived::milestone::MilestoneStep;
 use partitura_run::derived::projections::traffic::RouteKey;
 use partitura_run::time::legs::Stop;
 
@@ -111,16 +111,16 @@ fn result_of(
 }
 
 /// Returns the milestone at which a record with this key is held in the hash, if one is.
-fn held_at(sheet: &Sheet, subject: KeyId, key: RouteKey) -> Option<MilestoneKind> {
+fn held_at(sheet: &Sheet, subject: KeyId, key: RouteKey) -> Option<MilestoneStep> {
     let mut in_hash = sheet.legs().into_iter().filter(|leg| leg.stop == Stop::Hash);
     let leg = in_hash.find(|leg| leg.record.0 == subject && leg.key == key)?;
     leg.held_at(sheet.now)
 }
 
 /// Returns the step of the calculation that a held record has reached.
-fn step_text(flow: &Flow, layout: &Layout, milestone: MilestoneKind, result: HashResult) -> String {
+fn step_text(flow: &Flow, layout: &Layout, milestone: MilestoneStep, result: HashResult) -> String {
     let partitions = flow.view.routing.partitions;
-    if milestone == MilestoneKind::Hashed {
+    if milestone == MilestoneStep::Hashed {
         result.digits
     } else if layout.has_digits {
         // The remainder itself stands at the exit.

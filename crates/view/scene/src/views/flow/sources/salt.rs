@@ -1,7 +1,7 @@
 //! Shows a new salt one change at a time: the key splits, its hashes appear, and its ribbons swing out.
 
 use crate::drawing::Sheet;
-use partitura_run::derived::projections::milestones::{About, MilestoneKind};
+use partitura_run::derived::milestone::{About, MilestoneStep};
 
 /// How far the picture has come in showing a salt. Outside the holds of a new one, all is done.
 #[derive(Clone, Copy)]
@@ -20,15 +20,15 @@ impl SaltProgress {
         const MOVING_SHARE: f64 = 0.7;
         let hold = sheet.run.hold();
         let hold = hold.filter(|hold| matches!(hold.milestone.about, About::Salt { .. }));
-        let progress = |kind: MilestoneKind| match hold {
-            Some(hold) if hold.milestone.kind < kind => 0.0,
-            Some(hold) if hold.milestone.kind == kind => (hold.progress(sheet.now) / MOVING_SHARE).min(1.0),
+        let progress = |kind: MilestoneStep| match &hold {
+            Some(hold) if hold.step < kind => 0.0,
+            Some(hold) if hold.step == kind => (hold.progress(sheet.now) / MOVING_SHARE).min(1.0),
             _ => 1.0,
         };
         Self {
-            split: progress(MilestoneKind::KeySplit),
-            is_hashed: progress(MilestoneKind::Hashed) > 0.0,
-            swing: progress(MilestoneKind::Partitioned),
+            split: progress(MilestoneStep::KeySplit),
+            is_hashed: progress(MilestoneStep::Hashed) > 0.0,
+            swing: progress(MilestoneStep::Partitioned),
         }
     }
 }
