@@ -11,11 +11,15 @@ use yew::prelude::*;
 /// A lesson's caption can last just one second, and must not be dropped.
 const DEBOUNCE_MS: u32 = 700;
 
+/// A longer headline of the stage gets smaller type, so that the picture stays in place.
+const LONG_CHARS: usize = 72;
+
 /// Renders the status line. With `has_time`, it also shows the time of its event, or the latest event beside a symptom.
 pub fn status_line(line: &StatusLine, focus: Focus, has_time: bool) -> Html {
+    let is_long = line.text.chars().count() > LONG_CHARS;
     html! {
         <>
-            <p class={classes!("caption-text", line.tone.name(), line.text.is_empty().then_some("is-empty"))} data-testid="caption">
+            <p class={classes!("caption-text", line.tone.name(), line.text.is_empty().then_some("is-empty"), is_long.then_some("is-long"))} data-testid="caption">
                 <i aria-hidden="true"></i><strong class="tabular">{ keyed_text(&line.text, focus) }</strong>
                 if has_time && let Some(news) = &line.beside { <small class="beside">{ news }</small> }
                 if has_time && let Some(at_us) = line.at_us { <small class="mono">{ clock_s(at_us) }</small> }

@@ -87,6 +87,7 @@ pub fn StageBar() -> Html {
     let context = use_run(Pace::Controls);
     let placed = use_store_value::<PlacedSlots>();
     let is_open = use_state_eq(|| false);
+    stepper::use_last_press(&context);
     let page = context.read();
     let tab = page.playback.stage_tab();
     // The panel would cover the table of fixes, or the picture of another tab.

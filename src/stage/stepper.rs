@@ -1,100 +1,73 @@
-//! A value between two buttons. Quick presses are one change of the run.
+//! The two buttons of a stepper. Quick presses are one change of the run, so each waits a moment for the next.
 
-use super::fields::NameField;
 use crate::components::button::button;
-use gloo::events::{EventListener, EventListenerOptions};
+use crate::context::{PageState, RunContext};
 use gloo::timers::callback::Timeout;
-use partitura_run::controls::intent::Intent;
-use partitura_scene::stage::Step;
-use wasm_bindgen::JsCast;
-use web_sys::Node;
+use partitura_scene::stage::{Control, Step};
 use yew::prelude::*;
 
-/// The time for which a press waits for the next, in milliseconds.
+/// The time for which a press waits, in milliseconds.
 const QUICK_MS: u32 = 500;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct StepperProps {
-    pub(super) id: AttrValue,
-    pub(super) label: AttrValue,
-    pub(super) hint_id: Option<AttrValue>,
-    pub(super) value: AttrValue,
-    pub(super) less: Vec<Step>,
-    pub(super) more: Vec<Step>,
-    pub(super) on_intent: Callback<Intent>,
-    /// With this, the value can be typed, too.
-    pub(super) on_type: Option<Callback<String>>,
+/// The values that a stepper can reach, and the one that waits.
+pub(super) struct Steps {
+    /// In ascending order, with `None` for the value of the run.
+    all: Vec<Option<Step>>,
+    shown: usize,
 }
 
-impl StepperProps {
-    /// The step that lies this many presses above the value, or below it.
-    fn step(&self, presses: isize) -> Option<&Step> {
-        let steps = if presses < 0 { &self.less } else { &self.more };
-        steps.get(presses.unsigned_abs().checked_sub(1)?)
+impl Steps {
+    pub(super) fn new(less: Vec<Step>, more: Vec<Step>, page: &PageState) -> Self {
+        let current = less.len();
+        let all = Vec::from_iter(
+            less.into_iter()
+                .rev()
+                .map(Some)
+                .chain([None])
+                .chain(more.into_iter().map(Some)),
+        );
+        let waits = |step: &Option<Step>| {
+            step.as_ref()
+                .is_some_and(|(_, intent)| page.deferred.as_ref() == Some(intent))
+        };
+        let shown = all.iter().position(waits).unwrap_or(current);
+        Self { all, shown }
     }
-}
 
-#[partitura_component::component]
-pub(super) fn Stepper(props: &StepperProps) -> Html {
-    let StepperProps { id, label, .. } = props;
-    let presses = use_state_eq(|| 0_isize);
-    let group = use_node_ref();
-    let chosen = props.step(*presses);
-    use_effect_with(chosen.cloned(), {
-        let (presses, group, on_intent) = (presses.setter(), group.clone(), props.on_intent.clone());
-        move |chosen| {
-            let waiting = chosen.clone().map(|(_, intent)| {
-                wait_for_last_press(
-                    group,
-                    on_intent.reform(move |()| {
-                        presses.set(0);
-                        intent.clone()
-                    }),
-                )
-            });
-            move || drop(waiting)
-        }
-    });
+    /// The text of the value that waits.
+    pub(super) fn waiting(&self) -> Option<String> {
+        Some(self.all[self.shown].as_ref()?.0.clone())
+    }
 
-    let step = |word: &str, sign: &'static str, by: isize| {
-        let (presses, next) = (presses.clone(), *presses + by);
-        let is_possible = next == 0 || props.step(next).is_some();
-        let button = button("quiet square", format!("{id}-{word}")).label(format!("{label}: {word}"));
+    /// Renders the button that moves `by` steps. `word` is `less` or `more`.
+    pub(super) fn button(&self, context: &RunContext, control: &Control, word: &str, by: isize) -> Html {
+        let next = self.shown.checked_add_signed(by).and_then(|index| self.all.get(index));
+        let intent = next.cloned().flatten().map(|(_, intent)| intent);
+        let is_further_press = self.waiting().is_some();
+        let press = context.on_change(move |page, _| {
+            if !is_further_press {
+                page.execute_deferred();
+            }
+            page.deferred.clone_from(&intent);
+        });
+        let button =
+            button("quiet square", format!("{}-{word}", control.id)).label(format!("{}: {word}", control.label));
         button
-            .unavailable(!is_possible)
-            .on(Callback::from(move |_| presses.set(next)))
-            .text(sign)
-    };
-    let value = chosen.map_or(props.value.clone(), |(text, _)| text.clone().into());
-    html! {
-        <div class="stepper" role="group" aria-label={label} aria-describedby={props.hint_id.clone()} aria-busy={chosen.map(|_| "true")} ref={group}>
-            { step("less", "−", -1) }
-            if let Some(on_set) = props.on_type.clone() {
-                <NameField {id} {label} {value} {on_set} />
-            } else {
-                <output data-testid={id}>{ value }</output>
-            }
-            { step("more", "+", 1) }
-        </div>
+            .unavailable(next.is_none())
+            .on(press)
+            .text(if by < 0 { "−" } else { "+" })
     }
 }
 
-/// Calls `apply` after a pause, or just before the user does anything else. Dropping the result cancels that.
-fn wait_for_last_press(stepper: NodeRef, apply: Callback<()>) -> (Timeout, [EventListener; 2]) {
-    let is_elsewhere = move |event: &Event| {
-        let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
-        let is_inside = stepper.get().is_some_and(|stepper| stepper.contains(target.as_ref()));
-        let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
-        !is_inside || key.is_some_and(|key| key != "Enter" && key != " ")
-    };
-    let listeners = ["pointerdown", "keydown"].map(|name| {
-        let (apply, is_elsewhere) = (apply.clone(), is_elsewhere.clone());
-        let options = EventListenerOptions::run_in_capture_phase();
-        EventListener::new_with_options(&gloo::utils::window(), name, options, move |event| {
-            if is_elsewhere(event) {
-                apply.emit(());
-            }
-        })
+/// Executes the last press of a stepper once no other follows.
+#[hook]
+pub(super) fn use_last_press(context: &RunContext) {
+    let deferred = context.read().deferred.clone();
+    let context = context.clone();
+    use_effect_with(deferred, move |deferred| {
+        let timer = deferred
+            .as_ref()
+            .map(|_| Timeout::new(QUICK_MS, move || context.change(PageState::execute_deferred)));
+        move || drop(timer)
     });
-    (Timeout::new(QUICK_MS, move || apply.emit(())), listeners)
 }

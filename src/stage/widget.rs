@@ -1,7 +1,7 @@
 //! Renders one control of the stage.
 
 use super::fields::{NameField, RateSlider};
-use super::stepper::Stepper;
+use super::stepper::Steps;
 use crate::browser::under;
 use crate::components::button::button;
 use crate::components::icon::Icon;
@@ -56,10 +56,19 @@ pub(super) fn view(context: &RunContext, control: &Control) -> Html {
             )
         }
         Widget::Stepper { value, less, more, set } => {
-            let on_type = set.map(|set| on_intent.reform(move |text| set(text)));
-            let on_intent = on_intent.clone();
+            let steps = Steps::new(less, more, &context.read());
+            let value = steps.waiting().unwrap_or(value);
+            let value = match set {
+                Some(set) => {
+                    let on_set = on_intent.reform(move |text| set(text));
+                    html! { <NameField id={id.clone()} label={label.clone()} {value} {on_set} /> }
+                }
+                None => html! { <output data-testid={id.clone()}>{ value }</output> },
+            };
             let stepper = html! {
-                <Stepper id={id.clone()} label={label.clone()} hint_id={hint_id.clone()} {value} {less} {more} {on_intent} {on_type} />
+                <div class="stepper" role="group" aria-label={label.clone()} aria-describedby={hint_id.clone()}>
+                    { steps.button(context, control, "less", -1) }{ value }{ steps.button(context, control, "more", 1) }
+                </div>
             };
             ("labelled", html! { <>{ name }{ stepper }</> })
         }

@@ -61,8 +61,6 @@ async function play({ lessons, turn, frames }) {
     for (const id of [`tab-${tab}`, "more-controls", "start-again", "suggestion"]) await press(id, frames);
     const buttons = () => all(".stage-controls .widget:not(.of-menu) button:not([data-testid=compare-fixes])");
     for (let index = 0; index < buttons().length; index++) await use(buttons()[index], 6);
-    // A stepper also acts at once if something else is pressed.
-    await use(all(".stepper button:not([aria-disabled])")[0], 1);
     for (const part of all(".drawing-things rect")) await use(part, 0);
     for (const id of ["suggestion", "next", "next", "back", "undo", "play"]) await press(id, 10);
   }

@@ -27,7 +27,7 @@ const HEADLINES = [
   /Broker \d now leads P0/,
   /still leads P0, with 3 of 3 replicas in sync/,
   /“poison pill” blocks P0/,
-  /in retry topics.*“poison pill” is in the DLQ/,
+  /P0 is read again. “poison pill” is in the DLQ/,
   /bug is fixed, but 1 dead letter still waits/,
   /“poison pill” is processed/,
 ];
@@ -192,8 +192,7 @@ test("the tabs keep their runs after a reload, and a link overwrites none", asyn
   await expect(id(page, "topic-name")).toHaveValue("clicks");
   await press(page, "power-1");
   await playUntil(page, (expect) => expect(page.url()).toContain("crash:b1"));
-  await page.reload();
-  await arrive(page);
+  await reopen(page);
   await expect(id(page, "power-1")).toHaveText("Start");
   await expect(id(page, "undo")).toBeEnabled();
 

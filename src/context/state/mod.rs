@@ -35,6 +35,8 @@ pub struct PageState {
     pub is_touched: bool,
     /// Whether the last intent is of a kind that comes many times a second.
     pub is_dragged: bool,
+    /// The press of a stepper that waits for a further one. Any other intent executes it first.
+    pub deferred: Option<Intent>,
     /// The reader's place in the lesson when it was last saved.
     saved_place: place::LessonPlace,
     /// The next toast.
@@ -57,6 +59,7 @@ pub struct ChangeCounts {
 impl PageState {
     /// Executes an intent on the playback, and updates the layout of the page to match.
     pub fn execute(&mut self, intent: Intent) {
+        self.execute_deferred();
         // *Next* leaves a step only when it is finished. Before that, it plays a clip that waits for its button, skips
         // to the clip's result, or goes on to the next attempt after a wrong answer. Slides reveal the result by
         // themselves.
@@ -90,6 +93,13 @@ impl PageState {
             self.playback.execute(Intent::FinishClip);
         }
         self.follow(changed);
+    }
+
+    /// Executes the intent that waits, if there is one.
+    pub fn execute_deferred(&mut self) {
+        if let Some(intent) = self.deferred.take() {
+            self.execute(intent);
+        }
     }
 
     /// Updates the layout after an intent.

@@ -48,6 +48,7 @@ impl PageState {
             counts: ChangeCounts::default(),
             is_touched: false,
             is_dragged: false,
+            deferred: None,
             saved_place: Default::default(),
             message: None,
         };
@@ -157,6 +158,7 @@ impl PageState {
         // The new playback continues the run counter, so that the views notice the change.
         self.playback = playback.after(&self.playback);
         self.origin = origin;
+        self.deferred = None;
         self.layout.real_records.clear();
         // Check whether the page still shows the run that proves a practice answer.
         self.proof.follow_address();

@@ -50,6 +50,7 @@ impl PageState {
 
     /// Switches between the stage and the workbench. The browser remembers the choice.
     pub fn toggle_workbench(&mut self) {
+        self.execute_deferred();
         let opens = self.playback.mode().is_stage();
         store::change(|preferences: &mut Preferences| preferences.has_workbench = opens);
         self.set_stage(!opens);

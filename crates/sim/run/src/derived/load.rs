@@ -12,6 +12,8 @@ use tiny_sort::stable::sort_by;
 
 /// The load of a consumer that gets as much as it can process, in thousandths.
 const FULL_PERMILLE: u32 = 1_000;
+/// A group that keeps up can have this lag, on top of the records of one second.
+const NEGLIGIBLE_LAG: u64 = 10;
 /// With more hot keys than these, the consumers are simply too slow.
 const MAX_HOT_KEYS: usize = 2;
 
@@ -97,11 +99,18 @@ impl Run {
             Load::FallsBehind { partition, cause }
         } else if let Some(partition) = worst(LagTrend::Drains) {
             Load::CatchesUp { partition }
-        } else if let Some(partition) = worst(LagTrend::Stays) {
+        } else if let Some(partition) = worst(LagTrend::Stays).or_else(|| self.stranded(view)) {
             Load::StaysBehind { partition }
         } else {
             Load::KeepsUp
         }
+    }
+
+    /// Returns a partition with a backlog that has no trend, as when no consumer can reach it.
+    fn stranded(&self, view: &ClusterView) -> Option<u16> {
+        let usual = NEGLIGIBLE_LAG + u64::from(self.focus().rate());
+        let worst = view.group.partitions.iter().max_by_key(|row| row.waiting)?;
+        (worst.waiting > usual).then_some(worst.partition)
     }
 
     /// The consumers that get more than they can process, and that no fault holds up.

@@ -168,7 +168,7 @@ fn worst_moment(ahead: &mut Run, number: u8) -> Option<(Micros, Command)> {
         let trace = run.world().trace();
         let own = trace.since(seen).filter(|event| event.node == NodeId::Consumer(number));
         let processed = own.filter(|event| matches!(event.fact, Fact::RecordProcessed { .. }));
-        processed_us = processed.last().map(|event| event.at).or(processed_us);
+        processed_us = processed.map(|event| event.at).max().or(processed_us);
         seen = trace.count();
         // A commit right after the work is in the same stride.
         has_committed && processed_us.is_some()

@@ -72,7 +72,9 @@ pub fn counters(run: &Run, tab: StageTab) -> Vec<Counter> {
                 plain(
                     "pending",
                     "waiting",
-                    writes.sent - writes.acknowledged - writes.failed - writes.abandoned,
+                    writes
+                        .sent
+                        .saturating_sub(writes.acknowledged + read(Metric::REFUSED) + writes.abandoned),
                 ),
                 harm(HarmKind::Lost, "lost"),
                 harm(HarmKind::Refused, "refused"),

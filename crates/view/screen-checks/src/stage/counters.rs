@@ -23,7 +23,7 @@ pub(super) struct Tally {
     refused: u64,
     /// The records that a producer had when it ended.
     abandoned: u64,
-    skipped: u64,
+    skipped: BTreeSet<RecordId>,
     /// The records that the group has processed at least once.
     distinct: BTreeSet<RecordId>,
     /// The records that retention or compaction has removed from any replica. A log that is lost cannot tell any more.
@@ -75,7 +75,9 @@ impl Tally {
             {
                 self.removed += u64::from(records);
             }
-            Fact::RecordSkipped { .. } if focus.is_of_group(event) => self.skipped += 1,
+            Fact::RecordSkipped { subject, sequence, .. } if focus.is_of_group(event) => {
+                _ = self.skipped.insert((subject, sequence))
+            }
             Fact::RecordProcessed { subject, sequence, .. } if focus.is_of_group(event) => {
                 self.distinct.insert((subject, sequence));
                 let (count, highest) = self.processed.entry(subject).or_default();
@@ -130,9 +132,15 @@ pub(super) fn expected(
     let count = match counter.id {
         "acknowledged" => tally.acknowledged.len() as u64 - tally.unanswered,
         "unacknowledged" => tally.unanswered,
-        "pending" => evidence.unacknowledged.values().map(|sends| sends.len() as u64).sum(),
+        "pending" => {
+            let own = evidence
+                .unacknowledged
+                .iter()
+                .filter(|((_, node), _)| matches!(node, NodeId::Producer(_)));
+            own.map(|(_, sends)| sends.len() as u64).sum()
+        }
         "abandoned" => tally.abandoned,
-        "skipped" => tally.skipped,
+        "skipped" => tally.skipped.len() as u64,
         // These two are checked by their sum.
         "twice" | "replayed" => return None,
         // `screen-matches-logs` compares the engine's count with the logs.

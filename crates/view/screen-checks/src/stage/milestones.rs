@@ -3,7 +3,7 @@
 use super::evidence::{Evidence, has_majority, partitions};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::murmur2::partition_for_key;
-use partitura_engine::base::{KeyId, Micros, NodeId};
+use partitura_engine::base::{BrokerId, KeyId, Micros, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Election, Event, Fact, FenceWhy};
 use partitura_engine::wire::PartitionState;
@@ -27,15 +27,12 @@ impl Witness<'_> {
         let at_us = milestone.at_us;
         let changes = || self.evidence.changes.iter().rev();
         let happens = |is: &dyn Fn(&Event) -> bool| changes().any(|event| event.at == at_us && is(event));
-        let last_election = |index: u16| {
-            changes()
-                .filter(|event| event.at <= at_us)
-                .find_map(|event| match event.fact {
-                    Fact::LeaderElected {
-                        partition, leader, how, ..
-                    } if partition.index == index => Some((leader, how)),
-                    _ => None,
-                })
+        // A controller that is cut off can elect several leaders in one microsecond.
+        let is_elected = |index: u16, named: BrokerId| {
+            changes().any(|event| {
+                matches!(event.fact, Fact::LeaderElected { partition, leader, .. }
+                    if (partition.index, leader) == (index, named) && event.at <= at_us)
+            })
         };
         match &milestone.about {
             &About::Failover {
@@ -43,7 +40,7 @@ impl Witness<'_> {
             } => {
                 let why = FenceWhy::SessionExpired;
                 let has_expired = changes().any(|event| event.fact == Fact::BrokerFenced { broker: from, why });
-                has_expired && last_election(partition).is_some_and(|(leader, _)| leader == to)
+                has_expired && is_elected(partition, to)
             }
             &About::Elected {
                 partition: index,

@@ -156,7 +156,7 @@ fn a_backlog_without_a_leader_does_not_shrink() {
 
 #[test]
 fn a_fix_is_named() {
-    assert_eq!(result(&mut after(&[(PoisonPill, 8), (FixBug, 0)])), "P0 is read again");
+    assert_eq!(result(&mut after(&[(PoisonPill, 2), (FixBug, 0)])), "P0 is read again");
 }
 
 #[test]

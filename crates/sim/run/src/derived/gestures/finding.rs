@@ -26,9 +26,7 @@ impl Run {
         let finding = finding.or_else(|| self.of_cluster(open, view));
         let finding = finding.unwrap_or_else(|| Finding::Applied(open.gesture.clone()));
 
-        // A record that is processed again is out of order, too, which is no news after a replay.
-        let is_news = |kind: &HarmKind| (*kind, &open.gesture) != (HarmKind::Overtaken, &Gesture::Replay);
-        let mut kinds = HarmKind::ALL.into_iter().filter(is_news);
+        let mut kinds = HarmKind::ALL.into_iter();
         let harm = kinds.find_map(|kind| self.projections.harm.since(kind, &open.before.harm));
 
         let load = self.load(view);

@@ -25,6 +25,8 @@ pub struct HarmWatch {
     replay: Option<Replay>,
     /// The records that earlier replays have repeated.
     replayed: u64,
+    /// The records since the last check that were out of order only because a replay has repeated them.
+    replayed_late: u64,
     /// The records that the producers count as stored without a broker's word, because of `acks=0`.
     unacknowledged: u64,
 }
@@ -100,7 +102,7 @@ impl HarmWatch {
     /// The counters at the last check, for [`Self::since`].
     pub(crate) fn totals(&self) -> ByHarm<u64> {
         HarmKind::ALL.map(|kind| match kind {
-            HarmKind::Dead => self.kinds[kind as usize].risen,
+            HarmKind::Dead | HarmKind::Overtaken => self.kinds[kind as usize].risen,
             _ => self.kinds[kind as usize].count,
         })
     }
@@ -154,6 +156,7 @@ impl HarmWatch {
                     let reached = self.reached.or_insert_with(partition.index, || Offset::ZERO);
                     if offset < *reached {
                         blame(HarmKind::Repeated, (subject, sequence), Some(offset));
+                        self.replayed_late += u64::from(is_out_of_order && self.replay.is_some());
                     }
                     *reached = (offset + 1).max(*reached);
                 }
@@ -190,15 +193,17 @@ impl HarmWatch {
     /// Reads the counters, and returns a milestone for each rise that is news.
     pub(crate) fn check(&mut self, focus: Focus, named: &[NamedRecord]) -> Vec<Milestone> {
         let now = focus.now();
-        let was_replaying = self.is_replaying();
         self.end_replay(focus);
         let mut milestones = Vec::new();
         for kind in HarmKind::ALL {
             let count = self.count(kind, focus);
             let watched = &mut self.kinds[kind as usize];
             let records = count.saturating_sub(std::mem::replace(&mut watched.count, count));
-            // A record that is processed again is out of order, too.
-            if records == 0 || (kind == HarmKind::Overtaken && was_replaying) {
+            let records = match kind {
+                HarmKind::Overtaken => records.saturating_sub(std::mem::take(&mut self.replayed_late)),
+                _ => records,
+            };
+            if records == 0 {
                 continue;
             }
             watched.risen += records;

@@ -1,5 +1,6 @@
 //! One press of the user, which can have several commands.
 
+use super::open_gesture::Before;
 use crate::controls::stage::KeyLoad;
 use crate::derived::milestone::{CrashMoment, Gesture};
 use crate::{Action, ActionOrigin};
@@ -23,6 +24,7 @@ pub(crate) struct Press {
     pub(crate) has_milestone: bool,
     /// The gesture that was open before, with its time and its commands.
     pub(crate) earlier: Option<(Micros, Gesture, Vec<TracedCommand>)>,
+    pub(crate) before: Before,
     pub(crate) load: Option<KeyLoad>,
     pub(crate) rule: KeyRule,
     /// Whether records waited in front of `send()`.

@@ -290,7 +290,7 @@ fn the_suggestions_lead_a_poison_pill_to_the_dlq_and_back() {
     let mut remote = Remote::on(StageTab::Retries);
     for end in [
         "“poison pill” blocks P0, because it is retried without end",
-        "“poison pill” is in the DLQ, after the last attempt",
+        "P0 is read again. “poison pill” is in the DLQ, after the last attempt",
         "The bug is fixed, but 1 dead letter still waits for a redrive",
         "“poison pill” is processed",
     ] {

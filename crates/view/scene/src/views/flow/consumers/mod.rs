@@ -227,8 +227,15 @@ pub(super) fn draw_cards(sheet: &mut Sheet, flow: &Flow, cards: &[Card], output:
 /// Keeps a place for the buttons of each of the shown group's consumers, below its card, if there is space.
 fn add_slots(sheet: &mut Sheet, cards: &[Card]) {
     const GAP: f64 = 3.0;
+    const MIN_WIDTH: f64 = 50.0;
     for card in cards.iter().filter(|card| card.is_of_shown_group()) {
-        let rect = Rect::new(card.rect.x, card.rect.bottom() + GAP, card.rect.w, BUTTONS_HEIGHT - GAP);
+        let width = card.rect.w.max(MIN_WIDTH);
+        let rect = Rect::new(
+            card.rect.centre().x - width / 2.0,
+            card.rect.bottom() + GAP,
+            width,
+            BUTTONS_HEIGHT - GAP,
+        );
         let has_space = rect.bottom() <= sheet.size.1 && cards.iter().all(|other| !other.rect.overlaps(&rect));
         if has_space && let Some(NodeId::Consumer(number)) = card.node() {
             sheet.slot(Slot::Consumer(number), rect);

@@ -162,8 +162,10 @@ impl Output {
         let body = Self::body(sheet, layout);
         // A line from each consumer, for a database or a service. The sum and the order draw their own.
         let mut calls = PathData::default();
+        // Each group has an output of its own, and only that of the shown one is drawn.
         cards
             .iter()
+            .filter(|card| card.is_of_shown_group())
             .for_each(|card| calls.add_curve(card.exit(), Point::new(body.x, body.centre().y)));
 
         let shapes = match self {
