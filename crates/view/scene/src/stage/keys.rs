@@ -30,6 +30,10 @@ pub(super) fn controls(playback: &Playback, shown: &ShownRun) -> Vec<Control> {
         controls.extend(rows(run, shown, load, chosen));
         controls.extend(of_chosen_key(run, load, chosen));
     }
+    if load.is_some() && run.focus().rate() == 0 {
+        let start = Widget::Button(Some(Intent::Adjust(StageChange::Stream(true))));
+        controls.push(Control::new("start-stream", "Start the stream", start));
+    }
     controls.extend(of_topic(run));
     controls.extend(of_group(run));
     if let Some(load) = &load {

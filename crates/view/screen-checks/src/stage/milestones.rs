@@ -214,7 +214,9 @@ impl Witness<'_> {
                 };
                 has_fate && failures <= all_failures
             }
-            Finding::Blocked { partition } => self.evidence.is_blocked(focus, partition),
+            Finding::Blocked { partition } | Finding::AwaitsAttempt { partition } => {
+                self.evidence.is_blocked(focus, partition)
+            }
             Finding::DeadLettersWait(count) => count == focus.retries().dead,
             Finding::Failures { attempts } => {
                 attempts <= self.evidence.fates.values().map(|(_, count)| u64::from(*count)).sum()

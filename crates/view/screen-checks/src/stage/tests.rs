@@ -157,6 +157,9 @@ fn a_backlog_without_a_leader_does_not_shrink() {
 #[test]
 fn a_fix_is_named() {
     assert_eq!(result(&mut after(&[(PoisonPill, 2), (FixBug, 0)])), "P0 is read again");
+    // The third backoff is longer than the wait for a result.
+    let mut session = after(&[(PoisonPill, 8), (FixBug, 0)]);
+    assert_eq!(result(&mut session), "P0 still waits for the next attempt");
 }
 
 #[test]

@@ -206,12 +206,21 @@ impl StageChange {
     /// Returns what the change does to `run` now, or a sentence that says why it cannot be made.
     pub(crate) fn effect(&self, run: &Run) -> Result<Effect, String> {
         let focus = run.focus();
-        let load = || KeyLoad::new(focus).ok_or("The keys of this run can be changed only in the workbench.");
+        let load_at =
+            |rate| KeyLoad::at_rate(focus, rate).ok_or("The keys of this run can be changed only in the workbench.");
+        let stream_rate = || {
+            let of_scenario = Some(run.scenario().setup.topics[0].workload.rate.per_second).filter(|rate| *rate > 0);
+            Ok::<_, String>(load_at(0)?.usual_rate(focus).or(of_scenario).unwrap_or(STREAM_RATE))
+        };
         let changed_load = |change: &dyn Fn(&mut KeyLoad) -> Result<(), String>| {
-            let before = load()?;
+            // A stream that is off stays off, and keeps the rates with which it will start again.
+            let stays_off = focus.rate() == 0 && !self.is_of_slider();
+            let before = load_at(if stays_off { stream_rate()? } else { focus.rate() })?;
             let mut after = before.clone();
             change(&mut after)?;
-            Ok::<_, String>(after.changes_from(&before))
+            let mut values = after.changes_from(&before);
+            values.retain(|(setting, _)| !stays_off || *setting != Setting::RATE);
+            Ok::<_, String>(values)
         };
         let values = match self {
             Self::Set(setting, value) => {
@@ -226,12 +235,7 @@ impl StageChange {
             })?,
             Self::Keyless(is_keyless) => vec![(Setting::KEY, if *is_keyless { "none" } else { "subject" }.to_owned())],
             Self::Stream(false) => vec![(Setting::RATE, "0".to_owned())],
-            Self::Stream(true) => {
-                let of_scenario =
-                    Some(run.scenario().setup.topics[0].workload.rate.per_second).filter(|rate| *rate > 0);
-                let rate = load()?.usual_rate(focus).or(of_scenario).unwrap_or(STREAM_RATE);
-                vec![(Setting::RATE, rate.to_string())]
-            }
+            Self::Stream(true) => vec![(Setting::RATE, stream_rate()?.to_string())],
             Self::Service(state) => {
                 let percent = if *state == ServiceState::Flaky {
                     FLAKY_PERCENT

@@ -44,6 +44,11 @@ impl KeyLoad {
 
     /// Reads the load of the topic of `focus`. `None` if the stage cannot change it.
     pub fn new(focus: Focus) -> Option<Self> {
+        Self::at_rate(focus, focus.rate())
+    }
+
+    /// Like [`Self::new`], for a topic that gets `rate` records a second.
+    pub(super) fn at_rate(focus: Focus, rate: u32) -> Option<Self> {
         let workload = &focus.topic().workload;
         let keys = focus.keys();
         let has_keys = (1..=MAX_KEYS).contains(&keys.len()) && focus.topic().producers > 0;
@@ -53,7 +58,7 @@ impl KeyLoad {
 
         let weights = workload.key_weights(keys.len());
         let total = weights.iter().sum::<u64>().max(1) as f64;
-        let rate_of = |weight: u64| (f64::from(focus.rate()) * weight as f64 / total).round() as u32;
+        let rate_of = |weight: u64| (f64::from(rate) * weight as f64 / total).round() as u32;
         let (mut named, mut tail, mut tail_weight) = (Vec::new(), Vec::new(), 0);
         for (key, weight) in keys.iter().zip(weights) {
             let name = focus.dictionary().key_text(*key).to_string();
@@ -127,8 +132,12 @@ impl KeyLoad {
     /// Returns the settings that turn the load `before` into this one.
     pub(super) fn changes_from(&self, before: &Self) -> Vec<SettingChange> {
         let mut changes = Vec::new();
-        if self.rates() != before.rates() {
-            changes.extend(self.rates());
+        let (old, new) = (before.rates(), self.rates());
+        if new[1..] != old[1..] {
+            changes.extend(new);
+        } else if new[0] != old[0] {
+            // The rates are rounded, so a new name leaves them alone.
+            changes.push(new[0].clone());
         }
         if self.limits() != before.limits() {
             changes.push((Setting::SEND_LIMIT, self.limits()));
@@ -139,6 +148,7 @@ impl KeyLoad {
         changes
     }
 
+    /// The setting with the names, and then those with the rates.
     fn rates(&self) -> Vec<SettingChange> {
         let mut tail = self.tail.clone();
         if tail.is_empty() && self.tail_rate > 0 {

@@ -250,7 +250,10 @@ impl Run {
         }
 
         let blockages = self.blockages(view);
-        let is_blocked = |index: &u16| blockages.iter().any(|one| one.record.partition.index == *index);
+        let is_blocked = |index: &u16| {
+            let id = focus.topic_id().map(|topic| topic.partition_at(*index));
+            blockages.iter().any(|one| Some(one.record.partition) == id)
+        };
         let is_read = |index: &u16| {
             view.group
                 .partitions
@@ -263,8 +266,11 @@ impl Run {
             Some(Finding::DeadLettersWait(dead))
         } else if let Some(partition) = open.before.blocked.filter(|index| !is_blocked(index) && is_read(index)) {
             Some(Finding::Unblocked { partition })
+        } else if attempts > 0 && matches!(open.gesture, Gesture::Service { .. }) {
+            Some(Finding::Failures { attempts })
         } else {
-            (attempts > 0 && matches!(open.gesture, Gesture::Service { .. })).then_some(Finding::Failures { attempts })
+            let partition = open.before.blocked.filter(is_blocked)?;
+            Some(Finding::AwaitsAttempt { partition })
         }
     }
 }

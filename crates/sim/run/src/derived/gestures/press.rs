@@ -180,6 +180,7 @@ impl Run {
         } else {
             self.projections.harm.listen_again();
             open.at_us = press.at_us;
+            open.before.blocked = press.before.blocked;
             open.gesture = gesture;
             open.commands.clone_from(&press.commands);
             open.of_key.clear();

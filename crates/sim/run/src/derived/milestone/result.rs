@@ -113,6 +113,10 @@ pub enum Finding {
     Unblocked {
         partition: u16,
     },
+    /// A record still blocks its partition, until its backoff is over.
+    AwaitsAttempt {
+        partition: u16,
+    },
     /// Attempts have failed since the gesture.
     Failures {
         attempts: u64,
@@ -345,6 +349,7 @@ impl Finding {
                 Bad,
                 format!("A record blocks P{partition}, because it fails and is retried without end"),
             ),
+            Self::AwaitsAttempt { partition } => (Warn, format!("P{partition} still waits for the next attempt")),
             Self::Unblocked { partition } => (Good, format!("P{partition} is read again")),
             Self::Failures { attempts } => (Warn, format!("{} failed since then", counted(*attempts, "attempt"))),
             Self::DeadLettersWait(count) => {

@@ -33,6 +33,14 @@ impl Remote {
         StatusLine::from_playback(&self.0, Side::Left, &symptoms).unwrap().text
     }
 
+    fn next(&mut self) {
+        assert_eq!(self.0.execute(Intent::NextStep).outcome, IntentOutcome::Done);
+        let mut frames = (1..).map(|frame| frame * SECOND / 10);
+        while self.0.is_playing() {
+            self.0.frame(frames.next().unwrap(), || true);
+        }
+    }
+
     /// Makes a gesture, and presses *Next* until its result. Returns all headlines.
     fn story(&mut self, intent: Intent) -> Vec<String> {
         let outcome = self.0.execute(intent).outcome;
@@ -41,15 +49,7 @@ impl Remote {
         let is_result = |playback: &Playback| matches!(playback.newest_milestone().unwrap().about, About::Result(_));
         while !is_result(&self.0) {
             assert!(story.len() <= MAX_PRESSES, "{story:#?}");
-            assert_eq!(
-                self.0.execute(Intent::NextStep).outcome,
-                IntentOutcome::Done,
-                "{story:#?}"
-            );
-            let mut frames = (1..).map(|frame| frame * SECOND / 10);
-            while self.0.is_playing() {
-                self.0.frame(frames.next().unwrap(), || true);
-            }
+            self.next();
             story.push(self.headline());
         }
         story
@@ -180,7 +180,7 @@ fn a_crash_loses_or_repeats_records_as_the_commit_decides() {
             "The record book at offset 11 is processed twice",
             [1, 0],
         ),
-        (None, "2 records are processed twice", [2, 0]),
+        (None, "4 records are processed twice", [4, 0]),
     ] {
         let mut remote = Remote::on(StageTab::Consumers);
         match time {
@@ -438,5 +438,50 @@ fn a_gesture_is_the_headline_before_what_follows_it_at_once() {
     assert_eq!(
         story[..2],
         ["Each partition gets 2 replicas", "Broker 2 leaves the ISR of P0"]
+    );
+}
+
+#[test]
+fn the_long_tail_and_the_end_of_a_throttled_key_are_told() {
+    let mut remote = Remote::on(StageTab::Keys);
+    assert_eq!(
+        remote.story(Adjust(StageChange::TailRate(6)))[0],
+        "The long tail gets 6 records a second"
+    );
+    for (index, end, fate) in [
+        (0, KeyChange::Rename("puma".to_owned()), "book is now puma"),
+        (1, KeyChange::Remove, "lamp is gone"),
+    ] {
+        remote.0.execute(key(index, KeyChange::Rate(30)));
+        remote.result(key(index, KeyChange::Throttle(true)));
+        remote.0.execute(key(index, end));
+        assert_eq!(
+            remote.headline(),
+            format!("The key {fate}, so the producer sends all that it had held back")
+        );
+    }
+}
+
+#[test]
+fn a_minimum_above_the_replicas_is_capped() {
+    let mut remote = Remote::on(StageTab::Failover);
+    remote.result(Adjust(StageChange::Replicas(2)));
+    assert_eq!(
+        remote.result(set(Setting::MIN_INSYNC_REPLICAS, "3")),
+        "Kafka caps the minimum at the 2 replicas that P0 has. No harm so far"
+    );
+}
+
+#[test]
+fn a_gesture_during_a_pause_gets_its_sentence_at_once() {
+    let mut remote = Remote::on(StageTab::Failover);
+    remote.0.execute(Try(Preset::CrashLeader));
+    while remote.headline() != "The controller elects broker 1" {
+        remote.next();
+    }
+    remote.0.execute(act("crash:b1"));
+    assert_eq!(
+        (&*remote.headline(), remote.0.is_playing()),
+        ("You crashed broker 1", true)
     );
 }

@@ -163,6 +163,20 @@ fn a_stream_that_stops_starts_again_with_its_rates() {
     assert!(stage.rates().iter().all(|(_, rate)| *rate == 0));
     stage.adjust(StageChange::Stream(true));
     assert_eq!(stage.load(), load);
+
+    stage.adjust(StageChange::Stream(false));
+    stage.adjust(StageChange::Key(2, KeyChange::Rename("puma".to_owned())));
+    stage.adjust(StageChange::Key(0, KeyChange::Remove));
+    assert_eq!(stage.playback.run().focus().rate(), 0);
+    stage.adjust(StageChange::Stream(true));
+    assert_eq!(stage.rates(), named(&[("lamp", 3), ("puma", 9), ("mug", 3)]));
+}
+
+#[test]
+fn a_new_name_keeps_rates_that_are_too_small_to_show() {
+    let mut stage = Stage::open("v1;scenario=stage-failover");
+    stage.adjust(StageChange::Key(0, KeyChange::Rename("puma".to_owned())));
+    assert_eq!((&*stage.rates()[0].0, stage.playback.run().focus().rate()), ("puma", 1));
 }
 
 #[test]
