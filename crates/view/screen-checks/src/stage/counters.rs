@@ -68,7 +68,7 @@ impl Tally {
             }
             Fact::RecordsFailed { partition, records, .. } if is_shown(partition) => self.refused += u64::from(records),
             Fact::RecordsAbandoned { partition, records, .. } if is_shown(partition) => {
-                self.abandoned += u64::from(records)
+                self.abandoned += u64::from(records);
             }
             Fact::LogCleaned { partition, records, .. } | Fact::SegmentsDeleted { partition, records, .. }
                 if Some(partition.topic) == focus.topic_id() =>
@@ -76,7 +76,7 @@ impl Tally {
                 self.removed += u64::from(records);
             }
             Fact::RecordSkipped { subject, sequence, .. } if focus.is_of_group(event) => {
-                _ = self.skipped.insert((subject, sequence))
+                _ = self.skipped.insert((subject, sequence));
             }
             Fact::RecordProcessed { subject, sequence, .. } if focus.is_of_group(event) => {
                 self.distinct.insert((subject, sequence));
