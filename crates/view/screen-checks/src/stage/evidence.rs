@@ -57,6 +57,10 @@ impl Evidence {
                 self.count_read(event);
             }
         }
+    }
+
+    /// Reads the lag of each partition.
+    pub(super) fn note_lags(&mut self, focus: Focus) {
         // Remember the committed offsets, because they still hold while the group has no coordinator.
         for id in partitions(focus) {
             if let Some(committed) = focus.committed_offset(focus.group().name(), id) {

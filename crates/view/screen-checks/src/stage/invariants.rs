@@ -124,7 +124,7 @@ impl Session {
         if outcome != IntentOutcome::Done || !self.playback.is_playing() {
             return Err(self.located(&format!("Next stops before the result: {outcome:?}")));
         }
-        self.go_to(now);
+        self.playback.execute(Intent::GoTo(now));
         Ok(())
     }
 }

@@ -30,7 +30,7 @@ use partitura_run::{Run, Side};
 use partitura_scene::shown::ShownRun;
 use partitura_scene::stage::counters;
 
-/// How far the run advances at a time. The trace must still have all events of such a step.
+/// The time between two readings of the lags.
 const STEP_US: Micros = 100_000;
 const CHECK_EVERY_US: Micros = 2 * CHECK_US;
 /// The faults that are checked, from the worst on.
@@ -86,6 +86,7 @@ impl Session {
             return Err(self.located(&format!("{name} is offered, but does not work ({outcome:?}, {why:?})")));
         }
         self.evidence.catch_up(run.focus());
+        self.evidence.note_lags(run.focus());
         self.check()
     }
 
@@ -130,10 +131,14 @@ impl Session {
         first.is_some_and(|action| action.at_us <= self.now())
     }
 
+    /// Goes one slice at a time, because a burst of records can have more events than the trace keeps.
     fn go_to(&mut self, at_us: Micros) {
-        self.playback.execute(Intent::GoTo(at_us));
-        self.finish_seek();
-        self.evidence.catch_up(self.playback.run().focus());
+        self.playback.go_to(at_us, false);
+        while self.playback.seek().is_some() {
+            self.playback.frame(0, || false);
+            self.evidence.catch_up(self.playback.run().focus());
+        }
+        self.evidence.note_lags(self.playback.run().focus());
     }
 
     fn finish_seek(&mut self) {
