@@ -26,11 +26,12 @@ fn process(number: u8, fault: ProcessFault) -> Command {
 }
 
 impl Playback {
-    /// Returns the milestone that announces a consumer's crash, while that waits for its moment.
+    /// Returns the milestone that announces a consumer's crash, from the press until the moment that it waits for.
     pub(super) fn crash_ahead(&self) -> Option<Milestone> {
+        let pressed_us = self.stage.crash_pressed_us.filter(|at_us| *at_us <= self.now())?;
         let (consumer, moment) = self.run().later_actions().iter().find_map(planned_crash)?;
         let gesture = Gesture::CrashAhead { consumer, moment };
-        Some(Milestone::new(self.now(), About::Gesture { gesture, revived: None }))
+        Some(Milestone::new(pressed_us, About::Gesture { gesture, revived: None }))
     }
 
     pub(super) fn crash_consumer(&mut self, number: u8) -> Result<IntentOutcome, String> {
@@ -41,6 +42,7 @@ impl Playback {
                 Some((at_us, command)) => {
                     ahead.advance_to(at_us, || true);
                     ahead.act_together(&[command], ActionOrigin::WorstMoment, 0)?;
+                    self.stage.crash_pressed_us = Some(self.now());
                 }
                 None => ahead.act(process(number, ProcessFault::Crash))?,
             }

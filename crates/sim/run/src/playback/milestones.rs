@@ -37,7 +37,9 @@ impl Playback {
             .clone()
             .take_while(|one| self.now() < one.at_us + GESTURE_US);
         let of_press = recent.find(|one| matches!(one.about, About::Gesture { .. } | About::Result(_)));
-        self.crash_ahead().or_else(|| of_press.or(newest_first.next()).cloned())
+        let newest = of_press.or(newest_first.next());
+        let is_newer = |ahead: &Milestone| newest.is_none_or(|newest| newest.at_us <= ahead.at_us);
+        self.crash_ahead().filter(is_newer).or_else(|| newest.cloned())
     }
 
     /// The milestone at which the stage has stopped, until the run goes on or is changed.

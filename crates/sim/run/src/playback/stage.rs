@@ -20,6 +20,8 @@ pub(super) struct StageState {
     pub(super) fixes_us: Option<Micros>,
     /// Whether a link has opened the stage, and the run has yet to arrive at its moment.
     pub(super) is_linked: bool,
+    /// The moment of the last press of a consumer's *Crash* that has waited for the worst moment.
+    pub(super) crash_pressed_us: Option<Micros>,
     /// The milestone that the last step has led to.
     pub(super) stop: Option<MilestoneStop>,
 }

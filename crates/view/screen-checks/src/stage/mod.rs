@@ -76,7 +76,10 @@ impl Session {
             // The control has started a new run, so the evidence starts again, too.
             let end_us = self.now();
             (self.evidence, self.told) = Default::default();
-            self.go_to(0);
+            // The run has keyframes already, and a jump to one would skip events.
+            let run = Run::open(self.playback.run().plan().clone())?;
+            self.playback = Playback::at(run, None, Some(0)).without_scouts();
+            self.playback.enter_stage();
             return self.advance_to(end_us);
         }
         let run = self.playback.run();

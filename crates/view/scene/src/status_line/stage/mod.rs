@@ -7,7 +7,7 @@ use super::StatusLine;
 use partitura_engine::base::Micros;
 use partitura_run::Run;
 use partitura_run::derived::headline::HeadlineTone;
-use partitura_run::derived::milestone::{About, Milestone};
+use partitura_run::derived::milestone::{About, Gesture, Milestone};
 use partitura_run::derived::symptom::{Symptom, SymptomKind, Symptoms};
 use partitura_run::derived::why::Labels;
 use partitura_run::playback::Playback;
@@ -27,6 +27,10 @@ impl StatusLine {
             About::Result(_) | About::Load(_) => {
                 line.tone != HeadlineTone::Bad && symptom.is_fault() && symptom.kind <= SymptomKind::LagGrows
             }
+            About::Gesture {
+                gesture: Gesture::CrashAhead { .. },
+                ..
+            } => false,
             _ => true,
         };
         let is_told = run.now() >= milestone.at_us + TOLD_US;

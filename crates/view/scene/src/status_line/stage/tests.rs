@@ -216,6 +216,15 @@ fn a_second_press_does_not_crash_a_consumer_twice() {
 }
 
 #[test]
+fn a_crash_is_announced_only_from_its_press_on() {
+    let mut remote = Remote::on(StageTab::Consumers);
+    let (before, at_us) = (remote.headline(), remote.0.moment() - SECOND);
+    remote.result(Intent::CrashConsumer(2));
+    go_to(&mut remote.0, at_us);
+    assert_eq!(remote.headline(), before);
+}
+
+#[test]
 fn a_redeployment_says_that_it_starts_a_crashed_consumer() {
     let mut remote = Remote::on(StageTab::Consumers);
     remote.do_suggested();
