@@ -2,12 +2,14 @@
 
 use super::{IntentOutcome, Playback};
 use crate::Run;
-use crate::controls::stage::StageTab;
+use crate::controls::stage::{StageChange, StageTab};
 use crate::derived::gestures::RESULT_WITHIN_US;
-use crate::derived::milestone::{About, Milestone};
+use crate::derived::milestone::{About, Finding, Milestone};
 use crate::time::holds::HOLD_US;
 use crate::time::stops::MilestoneStop;
 use partitura_engine::base::{Micros, SECOND};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
 
 /// How far *Next* looks if no result is awaited. It is longer than the longest backoff of the stage.
 const HORIZON_US: Micros = 2 * RESULT_WITHIN_US;
@@ -40,6 +42,20 @@ impl Playback {
         let newest = of_press.or(newest_first.next());
         let is_newer = |ahead: &Milestone| newest.is_none_or(|newest| newest.at_us <= ahead.at_us);
         self.crash_ahead().filter(is_newer).or_else(|| newest.cloned())
+    }
+
+    /// Returns a new run with the change that the run has just been unable to make, if that is its newest milestone.
+    pub fn offer_after_refusal(&self) -> Option<StageChange> {
+        let run = self.run();
+        let About::Result(result) = &run.projections().milestones.all().next_back()?.about else {
+            return None;
+        };
+        let Command::RedeployConsumers(fields) = run.world().last_not_done()?.command.split().1 else {
+            return None;
+        };
+        let value = |(name, value): &(String, Option<String>)| Some((Setting::named(name).ok()?, value.clone()?));
+        let change = StageChange::NewRun(fields.0.iter().map(value).collect::<Option<_>>()?);
+        (matches!(result.finding, Finding::NotDone { .. }) && change.is_possible(run)).then_some(change)
     }
 
     /// The milestone at which the stage has stopped, until the run goes on or is changed.

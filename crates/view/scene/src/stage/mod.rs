@@ -149,7 +149,7 @@ pub fn controls(playback: &Playback, shown: &ShownRun) -> Vec<Control> {
 /// Returns what a newcomer on the open tab should try next, with its label.
 pub fn suggestion(playback: &Playback) -> Option<(String, Intent)> {
     let run = playback.run();
-    if let Some(change) = StageChange::after_refusal(run) {
+    if let Some(change) = playback.offer_after_refusal() {
         return Some(("Do it in a new run".to_owned(), Intent::Adjust(change)));
     }
     match playback.stage_tab() {

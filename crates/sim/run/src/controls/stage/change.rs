@@ -3,7 +3,6 @@
 use super::group::{self, CommitTime};
 use super::keys::{self, KeyLoad, NamedKey};
 use crate::derived::capacity::ConsumerCapacity;
-use crate::derived::milestone::{About, Finding};
 use crate::derived::remedy::SettingChange;
 use crate::plan::live_change::{check_typed, live_commands};
 use crate::{Plan, Run};
@@ -167,19 +166,6 @@ impl StageChange {
             Ok(Effect::NewRun(_)) => true,
             Err(_) => false,
         }
-    }
-
-    /// Returns a new run with the change that `run` has just been unable to make, if that is its newest milestone.
-    pub fn after_refusal(run: &Run) -> Option<Self> {
-        let About::Result(result) = &run.projections().milestones.all().next_back()?.about else {
-            return None;
-        };
-        let Command::RedeployConsumers(fields) = run.world().last_not_done()?.command.split().1 else {
-            return None;
-        };
-        let value = |(name, value): &(String, Option<String>)| Some((Setting::named(name).ok()?, value.clone()?));
-        let change = Self::NewRun(fields.0.iter().map(value).collect::<Option<_>>()?);
-        (matches!(result.finding, Finding::NotDone { .. }) && change.is_possible(run)).then_some(change)
     }
 
     /// Names the change, for *Undo*.
