@@ -22,7 +22,7 @@ const FREE = `${EMPTY};rate=20;room=system`;
 
 const choose = (page, name) => page.getByRole("menuitem", { name }).click();
 
-test("a click crashes the leader, and the link replays the run", smoke, async ({ page }) => {
+test("a click crashes the leader, and the link replays the open tab", smoke, async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page, "./");
   await page.getByRole("link", { name: /^Free mode/ }).click();
@@ -35,7 +35,7 @@ test("a click crashes the leader, and the link replays the run", smoke, async ({
     await frames(page, 20);
   }
   await pause(page);
-  await expect(page).toHaveURL(/crash:b.*keys:hot/);
+  await expect(page).toHaveURL(/scenario=stage-keys.*keys:hot/);
   await id(page, "workbench").click();
   await arrive(page);
 

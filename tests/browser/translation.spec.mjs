@@ -72,7 +72,7 @@ for (const lesson of CORE_LESSONS) {
 
 test("a translated stage follows its run, and keeps its keys and commands", async ({ page }) => {
   await visit(page, "./#v1;scenario=stage;room=flow");
-  const headlines = [/falls behind/, /does not help/, /salt spreads/, /now leads/, /has restarted/, /poison pill/];
+  const headlines = [/falls behind/, /does not help/, /now go to/, /now leads/, /still leads/, /poison pill/];
   for (const [index, headline] of headlines.entries()) {
     await page.keyboard.press(String(index + 1));
     await playUntil(page, async (expect) => {
