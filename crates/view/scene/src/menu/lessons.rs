@@ -2,13 +2,13 @@
 
 use super::{Entry, Menu, MenuAction, entry};
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::{BUILT_IN, EMPTY, ListedLesson, SUBJECTS, Scenario, question_of};
+use partitura_lesson::{BUILT_IN, ListedLesson, STAGE, SUBJECTS, Scenario, is_free_mode, question_of};
 
 /// Builds the menu of the built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
 #[must_use]
 pub fn lessons(open: Option<&str>) -> Menu {
     // The free mode is listed once, as the stage.
-    let listed = BUILT_IN.iter().filter(|(id, _)| *id != EMPTY);
+    let listed = BUILT_IN.iter().filter(|(id, _)| *id == STAGE || !is_free_mode(id));
     let built_in = listed.filter_map(|(id, _)| Some((*id, question_of(id)?)));
     let mut entries: Vec<Entry> = built_in
         .map(|(id, question)| Entry {
