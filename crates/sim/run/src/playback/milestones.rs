@@ -58,7 +58,7 @@ impl Playback {
         (matches!(result.finding, Finding::NotDone { .. }) && change.is_possible(run)).then_some(change)
     }
 
-    /// The milestone at which the stage has stopped, until the run goes on or is changed.
+    /// The milestone at which the stage has stopped, until the run continues or is changed.
     pub fn reached_milestone(&self) -> Option<&MilestoneStop> {
         let stop = self.stage.stop.as_ref().filter(|stop| stop.at_us == self.now())?;
         let mut actions = self.run().plan().actions.iter();

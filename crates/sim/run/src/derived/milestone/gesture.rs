@@ -101,9 +101,9 @@ pub enum Gesture {
 /// Where a consumer is between its work and its commits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CrashMoment {
-    /// It has committed records that it has not processed.
+    /// The consumer has committed records that it has not processed.
     DuringWork,
-    /// It has processed records that it has not committed.
+    /// The consumer has processed records that it has not committed.
     BeforeCommit,
 }
 

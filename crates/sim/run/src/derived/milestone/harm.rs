@@ -17,11 +17,11 @@ partitura_format::table! {
         Repeated = "twice",
         /// The producer has given up on it.
         Refused = "refused",
-        /// It has failed, and its consumer has passed it over.
+        /// The record has failed, and its consumer has skipped it.
         Skipped = "skipped",
-        /// It has failed each attempt, and is in the DLQ.
+        /// The record has failed each attempt, and is in the DLQ.
         Dead = "dead",
-        /// It was processed after a later record about the same thing.
+        /// The record was processed after a later record about the same thing.
         Overtaken = "out-of-order",
     }
 }

@@ -132,7 +132,7 @@ impl Playback {
         self.jumps = self.jumps.max(left.jumps) + 1;
         self.replacements = left.replacements + 1;
         self.scouts = left.scouts;
-        // The wall clock has gone on meanwhile.
+        // The time for which the tab was closed must not count as played.
         self.set_playing(self.is_playing());
         self.stage.is_linked = true;
         if left.has_versions() {
