@@ -52,3 +52,12 @@ pub fn lessons(open: Option<&str>) -> Menu {
         entries,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_free_mode_is_listed_once() {
+        let entries = super::lessons(None).entries;
+        assert_eq!(entries.iter().filter(|entry| entry.label == "Free mode").count(), 1);
+    }
+}
