@@ -129,3 +129,31 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
         assert_eq!((metrics.outcomes.lost, metrics.acknowledged), (0, metrics.sent));
     }
 }
+
+#[test]
+fn with_acks_0_a_record_that_waits_for_the_leader_is_not_lost() {
+    let setup = one_producer(Acks::None);
+    let leader = leader(&setup);
+    let delays = [
+        (format!("slow-disk:{leader}:1000"), format!("slow-disk:{leader}:off")),
+        (format!("pause:{leader}"), format!("resume:{leader}")),
+        (format!("cut:{leader}:p1"), "heal".to_owned()),
+    ];
+    for (begin, end) in delays {
+        let setup = setup.clone().at(4 * SECOND, &begin).at(5 * SECOND, &end);
+        let mut world = setup.at(5 * SECOND, "rate:0").play(4_900 * MS);
+        let balance = world.first().balance().expect("the group is simulated");
+        assert_eq!(balance.lost, 0, "{begin}");
+        assert_eq!(world.first().ledger().outcomes.lost, 0, "{begin}");
+        world.run_until(8 * SECOND);
+        assert_eq!(world.first().ledger().outcomes.lost, 0, "{end}");
+    }
+}
+
+#[test]
+fn with_acks_0_a_record_that_waits_for_a_former_leader_is_lost() {
+    let setup = one_producer(Acks::None);
+    let pause = format!("pause:{}", leader(&setup));
+    let world = setup.at(4 * SECOND, &pause).play(20 * SECOND);
+    assert!(world.first().ledger().outcomes.lost > 100);
+}

@@ -162,3 +162,15 @@ fn settings_for_copies_are_refused_without_copies() {
         assert!(refusal.contains(message), "{settings}: {refusal}");
     }
 }
+
+#[test]
+fn a_committed_record_on_its_way_to_a_retry_topic_is_not_missed() {
+    let mut world = one_poison_record()
+        .set("failure.policy=retry-topics commit=before-processing start.consumers.ms=5000")
+        .play(5 * SECOND);
+    for at_us in (5 * SECOND..7 * SECOND).step_by(500) {
+        world.run_until(at_us);
+        assert_eq!(metric(&world, "lost_by_group"), 0, "at {at_us}");
+    }
+    assert!(count(&world, |fact| matches!(fact, Fact::RecordStoredOn { .. })) > 0);
+}

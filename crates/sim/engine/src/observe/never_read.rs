@@ -4,7 +4,7 @@
 //! the group has received it from another offset, from a retry topic, or in the other region.
 
 use crate::apps::application::{ConsumerRole, NeverRead, Sink};
-use crate::base::{Offset, PartitionId, RecordSet, grown};
+use crate::base::{Offset, PartitionId, RecordId, RecordSet, grown};
 use crate::log::Log;
 use crate::setup::GroupSetup;
 use crate::sim::Focus;
@@ -223,10 +223,11 @@ impl Search<'_> {
                         .into_iter()
                         .flatten()
                         .any(|set| set.contains(record.subject, record.sequence));
-                // A record is missed unless the group has skipped it, forwarded it, or processed it in either region.
+                // A record is missed unless the group has skipped it, forwards it, or has processed it in either region.
                 // It counts once, however many copies there are.
                 if !is_passed_on
                     && !self.processed.into_iter().flatten().any(has)
+                    && !is_being_forwarded(focus, record.id())
                     && self.counted.insert(record.subject, record.sequence)
                 {
                     never.records += 1;
@@ -236,6 +237,12 @@ impl Search<'_> {
         }
         never
     }
+}
+
+/// Whether a consumer waits for the acknowledgement of the record's copy. Its offset may be committed already.
+fn is_being_forwarded(focus: Focus, id: RecordId) -> bool {
+    let mut forwards = focus.live_apps().flat_map(|(_, app)| app.forwards_in_flight());
+    forwards.any(|(relayed, _)| relayed.record.id() == id)
 }
 
 /// Returns the first offset of the transactional records that come right before `end`, or `end` if there are none.

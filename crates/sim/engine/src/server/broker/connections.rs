@@ -173,6 +173,12 @@ impl Connections {
         }
     }
 
+    /// The queued requests of one client.
+    pub(super) fn waiting(&self, client: NodeId) -> impl Iterator<Item = &Request> {
+        let own = self.channels.iter().filter(move |((node, _), _)| *node == client);
+        own.flat_map(|(_, state)| &state.waiting).map(|queued| &*queued.request)
+    }
+
     /// The number of queued requests, over all connections.
     pub(super) fn held(&self) -> usize {
         self.held

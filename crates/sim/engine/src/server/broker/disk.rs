@@ -6,11 +6,11 @@
 
 use super::verification::Guards;
 use super::{Broker, BrokerConfig};
-use crate::base::{BrokerId, EventId, Micros, PartitionId};
+use crate::base::{BrokerId, EventId, Micros, NodeId, PartitionId};
 use crate::log::{Codec, LogConfig};
 use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
 use crate::trace::{Fact, FatalError};
-use crate::wire::{FetchResponse, ProduceRequest};
+use crate::wire::{FetchResponse, ProduceRequest, RequestBody};
 use std::collections::VecDeque;
 
 /// The queue of writes. Unused while the broker has no limit, and no log has `flush.messages`.
@@ -254,6 +254,22 @@ impl Disk {
 }
 
 impl Broker {
+    /// The produce requests of a client that have arrived, and wait for the disk or for their turn on the connection.
+    pub(crate) fn queued_produces(&self, client: NodeId) -> impl Iterator<Item = &ProduceRequest> {
+        let at_disk = self.disk.queue.iter().filter_map(move |write| match &write.work {
+            PendingAppend::Produce(to, request, _) if to.node == client => Some(request),
+            _ => None,
+        });
+        let on_connection = self
+            .connections
+            .waiting(client)
+            .filter_map(|request| match &request.body {
+                RequestBody::Produce(produce) => Some(produce),
+                _ => None,
+            });
+        at_disk.chain(on_connection)
+    }
+
     /// Sets the disk speed before the process starts, in bytes per second; `None` means no limit.
     pub(crate) fn set_initial_disk_rate(&mut self, bytes_per_s: Option<u64>) {
         self.disk.slow_bytes_per_s = bytes_per_s;

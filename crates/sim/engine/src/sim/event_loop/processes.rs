@@ -6,6 +6,7 @@ use crate::apps::command::AppCommand;
 use crate::base::{BrokerId, EventId, Micros, NodeId, NodeSet, System};
 use crate::node::Input;
 use crate::setup::Setup;
+use crate::wire::Message;
 use std::collections::VecDeque;
 
 /// State of a process.
@@ -313,6 +314,17 @@ impl Processes {
             (false, true) if connects => Reachability::Refused(resident.died),
             _ => Reachability::Void,
         }
+    }
+
+    /// Returns the messages from `sender` that a paused node handles when it resumes.
+    pub(in crate::sim) fn waiting_messages(&self, sender: NodeId, node: NodeId) -> impl Iterator<Item = &Message> {
+        let inputs = self.of(node).into_iter().flat_map(|process| &process.waiting);
+        inputs.filter_map(move |waiting| match &waiting.input {
+            Delivery::ToNode(Input::Message { from, message }) if (*from, waiting.node) == (sender, node) => {
+                Some(message)
+            }
+            _ => None,
+        })
     }
 
     /// Returns whether a node handles inputs now.

@@ -14,6 +14,7 @@
 
 mod application_repeats;
 mod audit;
+mod in_flight;
 mod real_clients;
 mod real_repeats;
 mod real_retries;
@@ -26,10 +27,9 @@ pub(in crate::sim) use real_write::RealWrite;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, RecordSet, TopicIndex, grown};
 use crate::node::Shortcut;
-use crate::sim::event_loop::queue::QueuedEvent;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OrdinalOutcomes, OutcomeCounts};
-use crate::wire::{Acks, Message, RequestBody};
+use crate::wire::Acks;
 use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -241,8 +241,7 @@ impl Focus<'_> {
     }
 
     /// Returns the ordinals of a producer's lost records: acknowledged, but neither in the leader's log nor in flight
-    /// (with acks=0, a producer does not wait for their arrival). Records held by a network cut count as lost until
-    /// they arrive. A deleted topic has those that it had lost before.
+    /// (with acks=0, a producer does not wait for their arrival). A deleted topic has those that it had lost before.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
         if self.is_deleted() {
             let losses = &self.audits[self.topic].before_deletion.of_producers;
@@ -264,26 +263,6 @@ impl Focus<'_> {
         lane.map_or_else(Vec::new, |lane| {
             absent_among(&lane.acknowledged, audit, (producer, partition, lane))
         })
-    }
-
-    /// Returns the producer's records for the partition that are on the network although they count as acknowledged,
-    /// which needs `acks=0`. They are given as ranges of ordinals, which number them in the order of sending.
-    fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        let messages = self.queue.iter().filter_map(|(_, due)| match due {
-            QueuedEvent::Message(parcel) if parcel.from == producer => Some(&parcel.message),
-            _ => None,
-        });
-        let batches = messages.filter_map(|message| match message {
-            Message::Request(request) => match &request.body {
-                RequestBody::Produce(produce) if produce.acks == Acks::None => Some(&produce.batches),
-                _ => None,
-            },
-            _ => None,
-        });
-        let batches = batches.flatten().filter(|(id, _)| id.index == partition);
-        batches
-            .map(|(_, batch)| batch.ordinal..batch.ordinal.saturating_add(batch.len()))
-            .collect()
     }
 
     /// Returns the `max` records that were sent first, each with the event that `why` finds for it, or 0 for none.

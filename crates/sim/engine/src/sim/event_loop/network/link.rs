@@ -228,6 +228,11 @@ impl LinkFaults {
         detour
     }
 
+    /// The messages that wait for the cut to heal.
+    pub(crate) fn held_messages(&self) -> impl Iterator<Item = &Message> {
+        self.held.iter().map(|parcel| &parcel.message)
+    }
+
     /// Holds a message until the cut is healed.
     pub(crate) fn hold(&mut self, parcel: Parcel) {
         self.held.push_back(parcel);

@@ -181,6 +181,13 @@ impl Network {
         links.map(|(direction, link)| (direction.from, direction.to, link.carried_bytes))
     }
 
+    /// Returns the messages from one node to another that wait for a cut to heal.
+    pub(in crate::sim) fn held_messages(&self, from: NodeId, to: NodeId) -> impl Iterator<Item = &Message> {
+        let link = self.links.get(&Direction::new(from, to));
+        let faults = link.and_then(|link| link.faults.as_deref());
+        faults.into_iter().flat_map(link::LinkFaults::held_messages)
+    }
+
     fn link(&mut self, from: NodeId, to: NodeId) -> &mut Link {
         let parameters = &self.parameters;
         self.links
