@@ -11,7 +11,7 @@ use partitura_engine::sim::{Focus, ProcessState};
 use tiny_sort::stable::sort_by;
 
 /// The load of a consumer that gets as much as it can process, in thousandths.
-const FULL_PERMILLE: u32 = 1_000;
+pub(crate) const FULL_PERMILLE: u32 = 1_000;
 /// A group that keeps up can have this lag, on top of the records of one second.
 const NEGLIGIBLE_LAG: u64 = 10;
 /// With more hot keys than these, the consumers are simply too slow.

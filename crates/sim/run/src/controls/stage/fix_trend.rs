@@ -3,6 +3,8 @@
 //! Most runs need not be played that long. A trend of [`PartitionProgress`] lasts if the consumer's load explains it.
 
 use crate::Run;
+use crate::derived::load::FULL_PERMILLE;
+use crate::derived::projections::rebalance::is_redeploying;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::observe::{ConsumerView, LagTrend, OwnedView, PartitionProgress, PartitionView};
@@ -15,8 +17,7 @@ const READ_EVERY_US: Micros = 4 * SECOND;
 /// The time over which a backlog is followed. It is also the longest wait for the clients to find new partitions,
 /// because it is the default `metadata.max.age.ms`.
 const FOLLOWED_US: Micros = 300 * SECOND;
-/// A consumer's capacity, and the load from which on the lack of a backlog may be chance.
-const FULL_PERMILLE: u32 = 1_000;
+/// The load from which on the lack of a backlog may be chance.
 const CLOSE_PERMILLE: u32 = 900;
 
 /// Where the lag goes after a fix, whatever backlog the fix has begun with.
@@ -112,8 +113,7 @@ fn is_read_with(one: &PartitionProgress, other: &PartitionProgress) -> bool {
 /// Whether each consumer's load explains its trend: the lag of an overloaded one grows, and that of the others goes away.
 fn is_explained(focus: Focus) -> bool {
     let view = focus.view();
-    let is_redeploying = focus.desired_setup(focus.group).groups[focus.group] != *focus.group();
-    if is_redeploying || is_held_up(&view.partitions) {
+    if is_redeploying(focus) || is_held_up(&view.partitions) {
         return false;
     }
     let total_load: u32 = view.consumers.iter().filter_map(|one| one.heat_permille).sum();

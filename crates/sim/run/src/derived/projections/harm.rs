@@ -47,13 +47,24 @@ struct Watched {
 #[derive(Debug, Clone)]
 struct Replay {
     until: ShortMap<u16, Offset>,
-    repeated_before: u64,
+    /// The offset after the highest that this replay has processed, by partition.
+    reached: ShortMap<u16, Offset>,
+    /// The repeats that are not the replay's: those before it, and those of a crash during it.
+    other_repeats: u64,
 }
 
 /// How often the group has processed a record again, for whatever reason.
 fn repeated(focus: Focus) -> u64 {
     let sink = focus.sink();
     sink.repeated + sink.ignored
+}
+
+/// Moves a partition's entry in `reached` past `offset`. Returns whether it was past it already.
+fn pass(reached: &mut ShortMap<u16, Offset>, partition: u16, offset: Offset) -> bool {
+    let reached = reached.or_insert_with(partition, || Offset::ZERO);
+    let was_past = offset < *reached;
+    *reached = (offset + 1).max(*reached);
+    was_past
 }
 
 impl HarmWatch {
@@ -76,7 +87,7 @@ impl HarmWatch {
         let so_far = self
             .replay
             .as_ref()
-            .map(|replay| repeated(focus) - replay.repeated_before);
+            .map(|replay| repeated(focus).saturating_sub(replay.other_repeats));
         self.replayed + so_far.unwrap_or(0)
     }
 
@@ -129,12 +140,12 @@ impl HarmWatch {
 
     /// Begins a replay. What the group repeats until it is back at its present positions is no harm.
     pub(crate) fn begin_replay(&mut self, focus: Focus) {
-        let repeated_before = self
-            .replay
-            .take()
-            .map_or(repeated(focus), |replay| replay.repeated_before);
-        let until = self.reached.clone();
-        self.replay = Some(Replay { until, repeated_before });
+        let earlier = self.replay.take();
+        self.replay = Some(Replay {
+            until: self.reached.clone(),
+            reached: ShortMap::new(),
+            other_repeats: earlier.map_or(repeated(focus), |replay| replay.other_repeats),
+        });
     }
 
     /// Notes an event of the shown topic or group. `is_out_of_order` is about a record that it processes.
@@ -153,12 +164,17 @@ impl HarmWatch {
                     blame(HarmKind::Overtaken, (subject, sequence), None);
                 }
                 if Some(partition.topic) == focus.topic_id() {
-                    let reached = self.reached.or_insert_with(partition.index, || Offset::ZERO);
-                    if offset < *reached {
+                    let is_repeat = pass(&mut self.reached, partition.index, offset);
+                    let is_of_replay = self.replay.as_mut().is_some_and(|replay| {
+                        let is_second_pass = pass(&mut replay.reached, partition.index, offset);
+                        replay.other_repeats += u64::from(is_second_pass);
+                        !is_second_pass
+                    });
+                    if is_repeat && is_of_replay {
+                        self.replayed_late += u64::from(is_out_of_order);
+                    } else if is_repeat {
                         blame(HarmKind::Repeated, (subject, sequence), Some(offset));
-                        self.replayed_late += u64::from(is_out_of_order && self.replay.is_some());
                     }
-                    *reached = (offset + 1).max(*reached);
                 }
             }
             Fact::RecordSkipped { subject, sequence, .. } => blame(HarmKind::Skipped, (subject, sequence), None),

@@ -260,6 +260,25 @@ fn a_replay_and_a_second_group_do_no_harm() {
 }
 
 #[test]
+fn a_crash_during_a_replay_counts_as_harm() {
+    let counts = |crashes: bool| {
+        let mut remote = Remote::on(StageTab::Consumers);
+        remote.wait(30);
+        remote.0.execute(Intent::Replay);
+        remote.wait(3);
+        if crashes {
+            remote.0.execute(act("crash-after:c1:process"));
+        }
+        remote.wait(40);
+        ["replayed", "twice"].map(|id| remote.count(id))
+    };
+    let [replayed, _] = counts(false);
+    let [replayed_with_crash, twice] = counts(true);
+    assert_eq!(replayed_with_crash, replayed);
+    assert!(twice > 0);
+}
+
+#[test]
 fn a_consumer_that_hangs_loses_its_partitions() {
     let story = Remote::on(StageTab::Consumers).story(act("stall:c2"));
     assert_eq!(
