@@ -276,3 +276,14 @@ fn under_kip_848_a_static_member_that_leaves_temporarily_keeps_its_partitions() 
     assert_eq!(world.trace().since(0).filter(bumped).count(), 0);
     assert_eq!([C1, C2].map(|node| consumer(&world, node).owned.len()), [2, 2]);
 }
+
+#[test]
+fn the_lag_is_not_that_of_a_paused_former_member() {
+    let setup = two_consumers(5).at(4 * SECOND, "pause:c1").at(20 * SECOND, "crash:c2");
+    let world = setup.play(20 * SECOND + 100 * MS);
+    for row in world.first().progress() {
+        assert_ne!(row.owner, Some(1));
+        // The group commits every 5 s, and each partition gets about 25 records a second.
+        assert!(row.waiting < 250, "{row:?}");
+    }
+}

@@ -143,12 +143,8 @@ impl<'w> Focus<'w> {
                 *class += classes.count_new(range.records_from(Offset::ZERO).map(|(_, record)| record.id()));
             }
         }
-        // Records that a consumer holds in memory are waiting, too. They count only if the group reads one topic,
-        // because record ids repeat between topics.
-        if self.setup.topics_of(self.group).len() == 1 {
-            let is_aborted = |&(subject, sequence): &RecordId| aborted.contains(subject, sequence);
-            balance.waiting += classes.count_new(self.held_records().filter(|id| !is_aborted(id)));
-        }
+        // Records that a consumer holds in memory are waiting, too.
+        balance.waiting += classes.count_new(self.held_of_single_topic().without(&aborted).iter());
         balance.lost = classes.count_new(self.retry_logs().lost());
         // Search for missed records without a limit on how many are read.
         balance.never_read = classes.count_new(self.missed_within(u64::MAX).records.iter());

@@ -4,10 +4,11 @@
 //! the group has received it from another offset, from a retry topic, or in the other region.
 
 use crate::apps::application::{ConsumerRole, NeverRead, Sink};
-use crate::base::{Offset, PartitionId, RecordId, RecordSet, grown};
+use crate::base::{Offset, PartitionId, RecordSet, grown};
 use crate::log::Log;
 use crate::setup::GroupSetup;
 use crate::sim::Focus;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -210,6 +211,8 @@ impl Search<'_> {
         let skips_aborted = focus.group_so_far().any(|group| group.skips_aborted(role));
         let entries = log.entries_between(offsets.start, offsets.end);
         let decided = focus.decided(id, log);
+        // A commit can be ahead of the records that wait for a worker, or for a retry topic's acknowledgement.
+        let held = LazyCell::new(|| focus.held_of_single_topic());
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && decided.is_aborted(entry))) {
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
@@ -223,11 +226,11 @@ impl Search<'_> {
                         .into_iter()
                         .flatten()
                         .any(|set| set.contains(record.subject, record.sequence));
-                // A record is missed unless the group has skipped it, forwards it, or has processed it in either region.
-                // It counts once, however many copies there are.
+                // A record is missed unless the group has skipped it, forwarded it, processed it in either region, or
+                // still holds it. It counts once, however many copies there are.
                 if !is_passed_on
                     && !self.processed.into_iter().flatten().any(has)
-                    && !is_being_forwarded(focus, record.id())
+                    && !held.contains(record.subject, record.sequence)
                     && self.counted.insert(record.subject, record.sequence)
                 {
                     never.records += 1;
@@ -237,12 +240,6 @@ impl Search<'_> {
         }
         never
     }
-}
-
-/// Whether a consumer waits for the acknowledgement of the record's copy. Its offset may be committed already.
-fn is_being_forwarded(focus: Focus, id: RecordId) -> bool {
-    let mut forwards = focus.live_apps().flat_map(|(_, app)| app.forwards_in_flight());
-    forwards.any(|(relayed, _)| relayed.record.id() == id)
 }
 
 /// Returns the first offset of the transactional records that come right before `end`, or `end` if there are none.

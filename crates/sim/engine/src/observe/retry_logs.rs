@@ -3,7 +3,7 @@
 use super::{FailedView, TierPartitionView};
 use crate::apps::application::{ConsumerRole, Destination};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{Micros, Offset, PartitionId, RecordId};
+use crate::base::{Micros, Offset, PartitionId, RecordId, RecordSet};
 use crate::log::{Log, Record, RetryHeaders};
 use crate::sim::Focus;
 use crate::sim::accounting::unread::{IndexScope, UnreadIndex, UnreadRange};
@@ -87,8 +87,18 @@ impl<'w> Focus<'w> {
         (missing - logs.accounted_for().len()) as u64
     }
 
+    /// The unfinished records in the memory of a group that reads one topic. Record ids repeat between topics, so any
+    /// other group has none.
+    pub(super) fn held_of_single_topic(self) -> RecordSet {
+        let mut held = RecordSet::default();
+        if self.setup.topics_of(self.group).len() == 1 {
+            held.extend(self.held_records());
+        }
+        held
+    }
+
     /// The unfinished records in the memory of the group's processes.
-    pub(super) fn held_records(self) -> impl Iterator<Item = RecordId> {
+    fn held_records(self) -> impl Iterator<Item = RecordId> {
         // An idle redrive client drops its fetched records before it reads again.
         let apps = self.live_apps().map(|(_, app)| app);
         let busy = apps.filter(|app| app.role() != ConsumerRole::DeadLetter || app.is_redriving());

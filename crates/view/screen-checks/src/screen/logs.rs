@@ -148,14 +148,23 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
 }
 
 /// Returns the next offset to process of each live consumer that believes it owns the partition. A new owner has none.
+/// A former member does not count once the group has committed past it.
 pub(super) fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
-    focus
-        .consumers_of(group)
-        .filter(|(number, _)| focus.is_alive(NodeId::Consumer(*number)))
-        .flat_map(|(_, consumer)| consumer.owned())
-        .filter(|owned| owned.partition == id)
-        .map(|owned| owned.has_position.then_some(owned.processed))
-        .collect()
+    let coordinator = focus.group_named(group).map(|(_, group)| group);
+    let committed = coordinator.and_then(|group| Some(group.offset_and_metadata(id)?.offset));
+    let mut positions = Vec::new();
+    for (number, consumer) in focus.consumers_of(group) {
+        let node = NodeId::Consumer(number);
+        let is_member = coordinator.is_some_and(|group| group.members().any(|(member, ..)| member == node));
+        let owned = consumer.owned().find(|owned| owned.partition == id);
+        if let Some(owned) = owned.filter(|_| focus.is_alive(node)) {
+            let position = owned.has_position.then_some(owned.processed);
+            if is_member || consumer.generation().is_none() || position.is_none() || position >= committed {
+                positions.push(position);
+            }
+        }
+    }
+    positions
 }
 
 /// Whether the commit's metadata, such as `3-3,7-9`, lists the offset as redriven out of turn.

@@ -9,6 +9,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// How far back a trend may look. The page holds a trend for a while, so that it does not flicker.
 const TREND_US: Micros = 6_000_000;
+/// The longest time that the engine bases a trend on.
+const LONGEST_TREND_US: Micros = 30_000_000;
 
 /// What has happened to the shown topic and group.
 #[derive(Debug, Clone, Default)]
@@ -207,10 +209,15 @@ impl Evidence {
         self.recent_lags(index).last().unwrap_or(0)
     }
 
-    /// Whether a partition has a lag, which has grown at some time in the last seconds.
+    /// Whether a partition has a lag, which has grown at some time in the last seconds. A quiet partition that its
+    /// consumer neglects may have got its last record before those.
     pub(super) fn falls_behind(&self, index: u16) -> bool {
         let lags = Vec::from_iter(self.recent_lags(index));
-        self.lag(index) > 0 && lags.windows(2).any(|pair| pair[1] > pair[0]) && lags.iter().any(|lag| *lag >= 5)
+        let has_grown = lags.windows(2).any(|pair| pair[1] > pair[0]);
+        let now = self.lags.back().map_or(0, |(at_us, _)| *at_us);
+        let mut sends = self.sent_us.iter().filter(|((_, to), _)| *to == index);
+        let is_neglected = lags.is_sorted() && sends.any(|(_, at_us)| at_us + LONGEST_TREND_US >= now);
+        self.lag(index) > 0 && (has_grown || is_neglected) && lags.iter().any(|lag| *lag >= 5)
     }
 
     /// Whether this partition of the shown topic has a failed record that the group has not got past.

@@ -177,11 +177,13 @@ impl Told {
     /// Each rise of a counter of harm has its milestone, unless it continues one since the last gesture.
     fn untold_harm(&self, counts: &BTreeMap<&str, u64>) -> Option<String> {
         let gesture_us = self.gesture_before_us?;
-        // What a replay repeats is out of order, but no harm.
-        let replays = counts.get("replayed") != self.counts.get("replayed");
+        // A repeated record is out of order, too, but it is told as a repeat.
+        let repeats = ["replayed", "twice"]
+            .iter()
+            .any(|id| counts.get(id) != self.counts.get(id));
         let kinds = HarmKind::ALL
             .into_iter()
-            .filter(|kind| !replays || *kind != HarmKind::Overtaken);
+            .filter(|kind| !repeats || *kind != HarmKind::Overtaken);
         let mut ids = kinds.map(HarmKind::row);
         let id = ids
             .find(|id| counts[id] > self.counts[id] && self.harm_us.get(id).is_none_or(|at_us| *at_us < gesture_us))?;

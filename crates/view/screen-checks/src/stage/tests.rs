@@ -97,6 +97,15 @@ fn a_lag_is_recounted_in_the_log_of_an_unclean_leader() {
 }
 
 #[test]
+fn records_that_wait_for_a_worker_in_a_rebalance_are_not_told_as_never_processed() {
+    let link = "v1;scenario=many-workers;revision=1;step=4;@91.500=consumers:2;\
+                @92.500=own.weights:0,0,0,0,0,21,0,0;@92.500:and=keys:weights;@92.500:and=rate:21";
+    let session = Session::open(link, 97 * SECOND).unwrap();
+    let mut all = session.playback.run().projections().milestones.all();
+    assert!(!all.any(|one| matches!(one.about, About::Harm(_))));
+}
+
+#[test]
 fn records_that_were_compacted_before_their_disk_was_lost_are_not_recounted_as_lost() {
     let link = "v1;scenario=user-profiles;revision=1;seed=1;step=4;@43.7=hold-script;@43.7=rate:220;@43.7=keys:hot:80;\
                 @49.7=crash:b1;@64.9=lose-disk:b2;@70.9=start:b2;@76.9=start:b1;@76.9=start:b3";

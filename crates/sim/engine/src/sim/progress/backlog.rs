@@ -3,6 +3,7 @@
 use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{Micros, NodeId, Offset, PartitionId};
+use crate::client::consumer::Consumer;
 use crate::log::{Log, LogEntry};
 use crate::server::coordinator::Group;
 use crate::sim::{AuthoritativeReplica, Focus, ReadableLog, RealMember};
@@ -111,7 +112,12 @@ impl<'w> GroupReader<'w> {
         let consumers = self.focus.consumers_of(&self.name);
         let owners = consumers.filter(|(_, consumer)| consumer.is_member_or_assigned() && consumer.slot(id).is_some());
         let latest = owners.max_by_key(|(_, consumer)| consumer.generation());
+        let is_current = |(number, consumer): &(u8, &Consumer)| {
+            let mut owned = consumer.owned().filter(|owned| owned.partition == id);
+            !owned.any(|owned| self.focus.is_superseded(&self.name, *number, &owned))
+        };
         latest
+            .filter(is_current)
             .map(|(number, _)| number)
             .or_else(|| Some(self.real_owner(id)?.number))
     }

@@ -25,8 +25,9 @@ pub struct HarmWatch {
     replay: Option<Replay>,
     /// The records that earlier replays have repeated.
     replayed: u64,
-    /// The records since the last check that were out of order only because a replay has repeated them.
-    replayed_late: u64,
+    /// All repeats at the last check, and the records since then that were out of order at an offset that was passed.
+    repeats: u64,
+    late_at_old_offset: u64,
     /// The records that the producers count as stored without a broker's word, because of `acks=0`.
     unacknowledged: u64,
 }
@@ -170,9 +171,8 @@ impl HarmWatch {
                         replay.other_repeats += u64::from(is_second_pass);
                         !is_second_pass
                     });
-                    if is_repeat && is_of_replay {
-                        self.replayed_late += u64::from(is_out_of_order);
-                    } else if is_repeat {
+                    self.late_at_old_offset += u64::from(is_repeat && is_out_of_order);
+                    if is_repeat && !is_of_replay {
                         blame(HarmKind::Repeated, (subject, sequence), Some(offset));
                     }
                 }
@@ -210,13 +210,16 @@ impl HarmWatch {
     pub(crate) fn check(&mut self, focus: Focus, named: &[NamedRecord]) -> Vec<Milestone> {
         let now = focus.now();
         self.end_replay(focus);
+        // A repeat follows later records, too, but nothing has overtaken it.
+        let new_repeats = repeated(focus).saturating_sub(std::mem::replace(&mut self.repeats, repeated(focus)));
+        let late_repeats = std::mem::take(&mut self.late_at_old_offset).min(new_repeats);
         let mut milestones = Vec::new();
         for kind in HarmKind::ALL {
             let count = self.count(kind, focus);
             let watched = &mut self.kinds[kind as usize];
             let records = count.saturating_sub(std::mem::replace(&mut watched.count, count));
             let records = match kind {
-                HarmKind::Overtaken => records.saturating_sub(std::mem::take(&mut self.replayed_late)),
+                HarmKind::Overtaken => records.saturating_sub(late_repeats),
                 _ => records,
             };
             if records == 0 {

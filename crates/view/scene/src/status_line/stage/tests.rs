@@ -198,6 +198,15 @@ fn a_crash_loses_or_repeats_records_as_the_commit_decides() {
 }
 
 #[test]
+fn a_repeated_record_is_not_told_as_overtaken() {
+    let mut remote = Remote::on(StageTab::Consumers);
+    remote.wait(2);
+    let story = remote.story(act("crash:c2"));
+    assert!(remote.count("twice") > 1, "{story:#?}");
+    assert!(!story.concat().contains("out of order"), "{story:#?}");
+}
+
+#[test]
 fn a_spare_consumer_does_not_help_and_crashes_at_once() {
     let mut remote = Remote::on(StageTab::Consumers);
     assert_eq!(
