@@ -37,6 +37,8 @@ impl Session {
         let is_new = |one: &&Milestone| one.at_us >= self.told.until_us;
         let counts = StageTab::ALL.into_iter().flat_map(|tab| counters(run, tab));
         let counts = BTreeMap::from_iter(counts.map(|counter| (counter.id, counter.value)));
+        // An action can have changed the state since the run has looked at it.
+        let has_acted = run.plan().actions.iter().any(|action| action.at_us == run.now());
         for milestone in Vec::from_iter(all.filter(is_new)) {
             let witness = Witness {
                 evidence: &self.evidence,
@@ -47,8 +49,6 @@ impl Session {
                 milestone.about,
                 About::Result(_) | About::Load(_) | About::Rebalanced { .. }
             );
-            // An action can have changed the state since.
-            let has_acted = run.plan().actions.iter().any(|action| action.at_us == run.now());
             let is_checked = !is_of_state || (milestone.at_us == run.now() && !has_acted);
             self.coverage.entry("stage: milestones").or_default().applied += u64::from(is_checked);
             if is_checked && !(witness.confirms(milestone) && self.told.has_right_harm(milestone, &counts)) {
@@ -58,7 +58,7 @@ impl Session {
         }
         let problem = self
             .untold_change()
-            .or_else(|| self.told.untold_harm(&counts))
+            .or_else(|| self.told.untold_harm(&counts).filter(|_| !has_acted))
             .or_else(|| self.missing_result());
         self.told.changes = self.evidence.changes.len();
         self.told.counts = counts;

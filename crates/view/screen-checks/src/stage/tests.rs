@@ -125,6 +125,15 @@ fn a_row_of_fixes_is_checked_against_its_own_run() {
 }
 
 #[test]
+fn a_fix_promises_nothing_that_a_damaged_cluster_cannot_keep() {
+    let no_commits = "@4=crash:b3;@4=group:audit:2;@4=key:none;@5=own.keys:book,lamp,pen,mug,P1;\
+                      @5:and=own.weights:3,3,3,3,3;@5:and=keys:weights;@5:and=rate:15;@7=crash:b1;\
+                      @7.2=own.weights:22,3,3,3,3;@7.2:and=rate:34";
+    let mut session = Session::open(&format!("v1;scenario=stage-keys;{no_commits}"), 22_200_000).unwrap();
+    session.compare_fixes(&[Fix::MoreConsumers]).unwrap();
+}
+
+#[test]
 fn a_hot_key_is_not_blamed_for_a_poison_pill() {
     let mut session = after(&[(PoisonPill, 2), (HotKey, 0)]);
     assert_eq!(

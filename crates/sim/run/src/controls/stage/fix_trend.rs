@@ -17,6 +17,8 @@ const READ_EVERY_US: Micros = 4 * SECOND;
 /// The time over which a backlog is followed. It is also the longest wait for the clients to find new partitions,
 /// because it is the default `metadata.max.age.ms`.
 const FOLLOWED_US: Micros = 300 * SECOND;
+/// The records from which a backlog at the end of that time is followed for as long again.
+const LATE_BACKLOG: u64 = 30;
 /// The load from which on the lack of a backlog may be chance.
 const CLOSE_PERMILLE: u32 = 900;
 
@@ -50,12 +52,24 @@ impl FixTrend {
             run.advance_to(run.now() + READ_EVERY_US, || true);
         }
 
+        let (trend, ends_on_backlog) = Self::follow(&mut run);
+        // A backlog that has come late may last, as when a slow broker gets its partitions back.
+        if ends_on_backlog {
+            Self::follow(&mut run).0
+        } else {
+            trend
+        }
+    }
+
+    /// Plays on until the load explains the trend, or else for [`FOLLOWED_US`]. Also returns whether that time ends on a
+    /// backlog that has not lasted.
+    fn follow(run: &mut Run) -> (Self, bool) {
         let mut readings = vec![run.focus().progress()];
         let mut earlier = None;
         for _ in 0..FOLLOWED_US / READ_EVERY_US {
             let explained = is_explained(run.focus()).then(|| Self::read(&run.focus().progress()));
             if let Some(trend) = earlier.filter(|trend| explained.as_ref() == Some(trend)) {
-                return trend;
+                return (trend, false);
             }
             earlier = explained;
             run.advance_to(run.now() + READ_EVERY_US, || true);
@@ -63,10 +77,13 @@ impl FixTrend {
         }
 
         let mut all = run.focus().progress();
+        let mut ends_on_backlog = false;
         for one in &mut all {
-            one.rates.trend = lasting_trend(one, &readings);
+            let lasting = lasting_trend(one, &readings);
+            ends_on_backlog |= lasting.is_none() && one.waiting >= LATE_BACKLOG;
+            one.rates.trend = lasting;
         }
-        Self::read(&all)
+        (Self::read(&all), ends_on_backlog)
     }
 
     fn read(all: &[PartitionProgress]) -> Self {
@@ -113,7 +130,9 @@ fn is_read_with(one: &PartitionProgress, other: &PartitionProgress) -> bool {
 /// Whether each consumer's load explains its trend: the lag of an overloaded one grows, and that of the others goes away.
 fn is_explained(focus: Focus) -> bool {
     let view = focus.view();
-    if is_redeploying(focus) || is_held_up(&view.partitions) {
+    // A cut or a slow disk moves load in ways that the present rates do not foretell.
+    let is_impaired = !view.cuts.is_empty() || view.brokers.iter().any(|broker| broker.disk_bytes_per_s.is_some());
+    if is_impaired || is_redeploying(focus) || is_held_up(&view.partitions) {
         return false;
     }
     let total_load: u32 = view.consumers.iter().filter_map(|one| one.heat_permille).sum();
@@ -141,9 +160,17 @@ fn lasting_trend(one: &PartitionProgress, readings: &[Vec<PartitionProgress>]) -
         together.iter().filter_map(|index| reading.get(*index)).map(value).sum()
     };
 
+    let late = &readings[readings.len() / 2..];
+    // A group that cannot commit keeps its lag, however often it reads the records.
+    let index = usize::from(one.partition);
+    let of_partition = || late.iter().filter_map(|reading| reading.get(index));
+    let is_stuck = |other: &PartitionProgress| (other.committed, other.end) == (one.committed, one.end);
+    if one.committed.is_some() && of_partition().all(is_stuck) && of_partition().any(|other| other.waiting > 0) {
+        return Some(LagTrend::Stays);
+    }
     // A backlog that comes and goes leads nowhere.
     let is_gone = |reading: &Vec<PartitionProgress>| sum(reading, |one| one.rates.trend.is_some().into()) == 0;
-    if readings[readings.len() / 2..].iter().any(is_gone) {
+    if late.iter().any(is_gone) {
         return None;
     }
     let (first, last) = (readings.first()?, readings.last()?);

@@ -4,6 +4,7 @@ use super::*;
 use crate::playing::go_to;
 use crate::stage::{counters, suggestion};
 use partitura_engine::base::{BrokerId, SECOND};
+use partitura_engine::observe::Metric;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_run::Side;
 use partitura_run::controls::intent::Intent::{self, Adjust, Try};
@@ -200,10 +201,13 @@ fn a_crash_loses_or_repeats_records_as_the_commit_decides() {
 #[test]
 fn a_repeated_record_is_not_told_as_overtaken() {
     let mut remote = Remote::on(StageTab::Consumers);
-    remote.wait(2);
-    let story = remote.story(act("crash:c2"));
-    assert!(remote.count("twice") > 1, "{story:#?}");
-    assert!(!story.concat().contains("out of order"), "{story:#?}");
+    for _ in 0..5 {
+        let story = remote.story(act("crash:c2"));
+        assert!(!story.concat().contains("out of order"), "{story:#?}");
+        remote.result(act("start:c2"));
+        remote.wait(6);
+    }
+    assert!(Metric::OUT_OF_ORDER.read(remote.0.run().focus(), None, None) > 0);
 }
 
 #[test]
