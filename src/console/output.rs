@@ -22,7 +22,7 @@ pub fn ConsoleOutput(props: &ConsoleOutputProps) -> Html {
 
 fn class_of(kind: OutputKind) -> &'static str {
     match kind {
-        OutputKind::Printed(Stream::Out) => "console-out",
+        OutputKind::Printed(Stream::Out | Stream::Clear) => "console-out",
         OutputKind::Printed(Stream::Err) => "console-err",
         OutputKind::Printed(Stream::Usage) => "console-usage",
         OutputKind::Printed(Stream::Note) => "console-note",

@@ -173,6 +173,7 @@ impl Console {
         for (stream, text) in self.terminal.take_output() {
             match stream {
                 Stream::Echo if !self.echoes => {}
+                Stream::Clear => {}
                 Stream::Out | Stream::Echo => io::stdout().write_all(text.as_bytes())?,
                 Stream::Err | Stream::Usage => io::stderr().write_all(text.as_bytes())?,
                 Stream::Note => text

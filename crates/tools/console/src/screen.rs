@@ -15,6 +15,8 @@ pub enum Stream {
     Note,
     /// The echo of a typed line, with its prompt.
     Echo,
+    /// The request of `clear` to empty the window.
+    Clear,
 }
 
 /// A buffer of output, in the order of printing. The `RefCell` lets a tool print while it borrows the world.

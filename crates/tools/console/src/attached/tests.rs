@@ -50,7 +50,7 @@ impl Typist {
                 Stream::Out => output[0] += &text,
                 Stream::Err => output[1] += &text,
                 Stream::Note => output[2] += &text,
-                Stream::Usage | Stream::Echo => {}
+                Stream::Usage | Stream::Echo | Stream::Clear => {}
             }
         }
         output

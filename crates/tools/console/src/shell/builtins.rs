@@ -4,6 +4,7 @@ use super::{MAX_NUMBERS, awk, condition, filters, folders, printing};
 use crate::call::Call;
 use crate::clock;
 use crate::job::Job;
+use crate::screen::Stream;
 use crate::thrown::{Outcome, Stop};
 use crate::tools::TOOLS;
 use partitura_engine::base::{BrokerId, Micros, NodeId};
@@ -43,7 +44,11 @@ pub(crate) fn builtin(name: &str) -> Option<fn(&mut Call) -> Outcome> {
         "[" | "[[" => condition::test,
         "seq" => seq,
         "date" => date,
-        "true" | ":" | "clear" => |_| Ok(()),
+        "true" | ":" => |_| Ok(()),
+        "clear" => |call| {
+            call.screen.line(Stream::Clear, "");
+            Ok(())
+        },
         "hostname" => |call| {
             call.out("localhost");
             Ok(())

@@ -105,7 +105,10 @@ impl TerminalWindow {
     pub fn collect_output(&mut self) -> bool {
         let printed = self.terminal.take_output();
         for (stream, text) in &printed {
-            self.output.add(OutputKind::Printed(*stream), text);
+            match stream {
+                Stream::Clear => self.output.clear(),
+                _ => self.output.add(OutputKind::Printed(*stream), text),
+            }
         }
         !printed.is_empty()
     }

@@ -124,7 +124,7 @@ impl Cluster {
                 Stream::Echo if recording.terminal => printed
                     .stdout
                     .extend(text.lines().filter_map(|line| line.starts_with('>').then_some('>'))),
-                Stream::Echo | Stream::Note => {}
+                Stream::Echo | Stream::Note | Stream::Clear => {}
             }
         }
         printed

@@ -65,7 +65,7 @@ impl Typist {
         let mut printed = String::new();
         for (stream, text) in self.terminal.take_output() {
             match stream {
-                Stream::Echo | Stream::Usage => {}
+                Stream::Echo | Stream::Usage | Stream::Clear => {}
                 Stream::Note => printed.extend(text.lines().map(|line| format!("note: {line}\n"))),
                 Stream::Out | Stream::Err => printed += &text,
             }

@@ -132,6 +132,14 @@ fn ctrl_c_waits_until_the_run_has_reached_its_moment() {
 }
 
 #[test]
+fn clear_empties_the_window_as_part_of_a_line() {
+    let mut page = ConsolePage::new();
+    page.enter("echo before");
+    page.enter("clear; echo after");
+    assert_eq!(page.printed(Stream::Out), "after\n");
+}
+
+#[test]
 fn a_record_is_no_command_of_the_window() {
     let mut page = ConsolePage::new();
     let produce = format!("kafka-console-producer {SERVER} --topic words");
