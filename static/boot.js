@@ -146,6 +146,13 @@ function markProgress() {
   resume.querySelector("span").textContent = text;
 }
 
+/** Nothing waits for the font. Until it arrives, and if it never does, the device's own stands in. */
+async function loadFont() {
+  const font = new FontFace("Inter", `url("${locate("fonts/inter-latin.woff2")}")`, { weight: "100 900" });
+  document.fonts.add(await font.load());
+  dispatchEvent(new Event("font-loaded"));
+}
+
 async function start() {
   if (typeof WebAssembly !== "object") {
     throw new Error(
@@ -315,4 +322,5 @@ if (location.protocol === "file:" && !window.packedFiles) {
   document.getElementById("loading").replaceChildren(document.getElementById("from-disk").content);
 } else {
   start().then(keepOffline, explain);
+  loadFont().catch(console.warn);
 }

@@ -22,7 +22,7 @@ pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
         MoreEntry::Print => super::paper::print(),
         MoreEntry::Embed => embed::copy(context),
         MoreEntry::CopyPicture => spawn_local(copy_picture(context.clone())),
-        MoreEntry::Svg => save(&format!("{id}.svg"), "image/svg+xml", &*file::svg(context)),
+        MoreEntry::Svg => spawn_local(save_svg(context.clone(), format!("{id}.svg"))),
         MoreEntry::Png => spawn_local(save_png(context.clone(), format!("{id}.png"))),
         MoreEntry::Metrics => export::start(context, ExportFormat::Metrics),
         MoreEntry::Trace => export::start(context, ExportFormat::Trace),
@@ -37,8 +37,12 @@ async fn copy_picture(context: RunContext) {
     });
 }
 
+async fn save_svg(context: RunContext, name: String) {
+    save(&name, "image/svg+xml", &*file::svg(&context).await);
+}
+
 async fn save_png(context: RunContext, name: String) {
-    match file::png(file::svg(&context)).await {
+    match file::png(file::svg(&context).await).await {
         Ok(png) => save(&name, "image/png", Blob::from(png)),
         Err(problem) => context.say(problem),
     }

@@ -1,6 +1,6 @@
 //! The preview image that a chat app shows for a link. It is a PNG, because chat apps do not display SVG.
 
-use partitura_draw::{StaticPicture, Theme, svg_file};
+use partitura_draw::{StaticPicture, Theme, font, svg_file};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 
@@ -19,7 +19,7 @@ pub(super) fn png(picture: StaticPicture) -> Result<Vec<u8>, String> {
         font: &FontdbResolver::new(fonts),
         ..Resolvers::default()
     };
-    let svg = svg_file(&[picture], Theme::Light);
+    let svg = svg_file(&[picture], Theme::Light, None);
     let tree = Tree::from_data(svg.as_bytes(), &Options::default(), &resolvers).map_err(|error| error.to_string())?;
     let size = tree.size().to_int_size().scale_by(SCALE);
     let mut pixels = size
@@ -29,16 +29,12 @@ pub(super) fn png(picture: StaticPicture) -> Result<Vec<u8>, String> {
     pixels.encode_png().map_err(|error| error.to_string())
 }
 
-/// Loads the bundled fonts, because the build machine may have none.
+/// Loads the bundled fonts, because the build machine may have none. DejaVu has the symbols that Inter lacks.
 fn fonts() -> fontdb::Database {
     let mut fonts = fontdb::Database::new();
-    for font in [
-        dejavu::sans::regular(),
-        dejavu::sans::bold(),
-        dejavu::sans_mono::regular(),
-    ] {
+    fonts.load_font_data(wuff::decompress_woff2(font::FILE).expect("invariant font-is-valid"));
+    for font in [dejavu::sans::regular(), dejavu::sans_mono::regular()] {
         fonts.load_font_data(font.to_vec());
     }
-    fonts.set_sans_serif_family("DejaVu Sans");
     fonts
 }

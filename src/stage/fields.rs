@@ -130,7 +130,7 @@ pub(super) fn NameField(props: &NameFieldProps) -> Html {
     html! {
         <input
             class={classes!("field", props.colour.map(|_| "key"), props.is_chosen.then_some("is-chosen"))}
-            style={props.colour.map(|colour| format!("background:var({colour})"))}
+            style={props.colour.map(|colour| format!("--key:var({colour})"))}
             value={(*typed).clone().unwrap_or_else(|| props.value.clone())}
             placeholder={&props.label}
             aria-label={&props.label}

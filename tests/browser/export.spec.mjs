@@ -23,6 +23,7 @@ async function exportPicture(page, colour) {
   const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
   // An image in the file is text in Base64, which can have any three letters.
   expect(files[0].replace(/base64,[^"]*/g, "")).not.toMatch(/var\(|foreignObject|NaN/);
+  expect(files[0]).toContain("data:font/woff2;base64,d09GMg");
   const found = await page.evaluate(
     async ([svg, png, colour]) => {
       const file = new DOMParser().parseFromString(svg, "image/svg+xml");

@@ -50,6 +50,7 @@ async function play({ lessons, turn, frames }) {
   }
   location.hash = "v1;scenario=stage;tab=keys";
   await wait(10);
+  dispatchEvent(new Event("font-loaded"));
   point(document.querySelector("[data-testid=scrubber]"));
   // Taps on different buttons at one spot count as a double tap.
   for (const button of all(".stage-tabs button").toReversed()) {

@@ -131,6 +131,7 @@ test("after one visit on bad Wi-Fi, everything works with a silent host and with
   await expectLesson(tab);
   await expectAllFiles(tab);
   await expectWorker(tab);
+  expect(await tab.evaluate(() => document.fonts.size)).toBe(1);
   await visit(tab, (await saveAsOneFile(tab, info.outputPath("saved.html"))) + LESSON);
   await expectLesson(tab);
 });
@@ -203,6 +204,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   await expectLesson(tab);
   await expectAllFiles(tab);
   await expectWorker(tab);
+  expect(await tab.evaluate(() => [...document.fonts].map(({ family }) => family))).toEqual(["Inter"]);
   const copy = await saveAsOneFile(tab, info.outputPath("copy.html"));
   await visit(tab, `${copy}#v1;scenario=broker-dies`);
   await expect(id(tab, "situation")).toHaveText("One order, three replicas");

@@ -21,6 +21,7 @@ const types = {
   ".svg": "image/svg+xml",
   ".toml": "text/plain; charset=utf-8",
   ".wasm": "application/wasm",
+  ".woff2": "font/woff2",
 };
 
 /**

@@ -100,6 +100,19 @@ test("the picture follows a clip to its end", async ({ page, slowDown }) => {
   await expectFreshPicture(page);
 });
 
+test("nothing waits for the font, and the picture is painted again when it arrives", async ({ page }) => {
+  const { promise: mayArrive, resolve: allow } = Promise.withResolvers();
+  await page.route("**/*.woff2", (route) => mayArrive.then(() => route.continue()));
+  await page.addInitScript(watchFrames);
+  await page.goto("./#v1;scenario=hot-partition;step=3", { waitUntil: "domcontentloaded" });
+  await expect(id(page, "canvas")).toBeAttached();
+  await rest(page);
+  expect(await page.evaluate(() => document.fonts.size)).toBe(0);
+  allow();
+  await expect.poll(() => page.evaluate(() => document.fonts.size)).toBe(1);
+  await expectFreshPicture(page);
+});
+
 test("another lesson gets its own picture", async ({ page, slowDown }) => {
   await openAtRest(page, "scenario=retry-topics;step=2");
   await slowDown(SLOWER);

@@ -12,7 +12,7 @@ use partitura_run::Side;
 use partitura_scene::drawing::{Animator, Delayed};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use web_sys::HtmlCanvasElement;
+use web_sys::{EventTarget, HtmlCanvasElement};
 use yew::prelude::*;
 use yewdux::Store;
 
@@ -41,18 +41,18 @@ struct Painter {
     backdrop: Backdrop,
     /// The frame that the canvases show.
     painted: Option<FrameKey>,
-    /// Whether the browser has reset a canvas, as it does after it has lost the GPU. Its pixels and its scale are then gone.
-    is_reset: Rc<Cell<bool>>,
-    _on_reset: [EventListener; 2],
+    /// Whether the font has arrived, or the browser has reset a canvas, as it does after it has lost the GPU.
+    is_outdated: Rc<Cell<bool>>,
+    _listeners: [EventListener; 3],
 }
 
 impl Painter {
     fn new(elements: &[HtmlCanvasElement; 2], size: (f64, f64)) -> Option<Self> {
-        let is_reset = Rc::<Cell<bool>>::default();
-        let on_reset = |element: &HtmlCanvasElement| {
-            let is_reset = is_reset.clone();
-            EventListener::new(element, "contextrestored", move |_| {
-                is_reset.set(true);
+        let is_outdated = Rc::<Cell<bool>>::default();
+        let outdate_on = |target: &EventTarget, event: &'static str| {
+            let is_outdated = is_outdated.clone();
+            EventListener::new(target, event, move |_| {
+                is_outdated.set(true);
                 wake_frames();
             })
         };
@@ -62,8 +62,13 @@ impl Painter {
             backdrop_pen: CanvasPen::new(back, size)?,
             backdrop: Backdrop::default(),
             painted: None,
-            _on_reset: [on_reset(back), on_reset(front)],
-            is_reset,
+            _listeners: [
+                outdate_on(back, "contextrestored"),
+                outdate_on(front, "contextrestored"),
+                // `static/boot.js` sends this.
+                outdate_on(&gloo::utils::window(), "font-loaded"),
+            ],
+            is_outdated,
         })
     }
 
@@ -99,13 +104,13 @@ impl Canvas {
         }
     }
 
-    /// Replaces the painter if it was made for other elements, another size or another theme, or has lost its pixels.
+    /// Replaces the painter if it was made for other elements, another size, theme or font, or has lost its pixels.
     fn renew_painter(&mut self) {
         let [Some(back), Some(front)] = self.elements.each_ref().map(NodeRef::cast::<HtmlCanvasElement>) else {
             self.painter = None;
             return;
         };
-        let is_stale = |painter: &Painter| painter.is_reset.get() || painter.pen.is_stale(&front, self.size);
+        let is_stale = |painter: &Painter| painter.is_outdated.get() || painter.pen.is_stale(&front, self.size);
         if self.painter.as_ref().is_none_or(is_stale) {
             self.painter = Painter::new(&[back, front], self.size);
         }

@@ -1,9 +1,9 @@
 //! Exports the picture on the screen as SVG or PNG.
 
 use super::state::ShownDrawings;
-use crate::browser::thrown_message;
+use crate::browser::{file_bytes, thrown_message};
 use crate::context::RunContext;
-use partitura_draw::{Theme, svg_file};
+use partitura_draw::{Theme, font, svg_file};
 use partitura_run::Side;
 use partitura_scene::status_line::StatusLine;
 use wasm_bindgen::{JsCast, JsValue};
@@ -15,7 +15,8 @@ use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
 const PIXEL_RATIO: u32 = 2;
 
 /// Returns an SVG file of the picture with its caption, in the page's theme. Two compared runs are side by side.
-pub fn svg(context: &RunContext) -> String {
+/// It shows the moment of the call, however long its font takes to arrive.
+pub fn svg(context: &RunContext) -> impl Future<Output = String> + use<> {
     let page = context.read();
     let shown = context.dispatch::<ShownDrawings>().get();
     let runs = page.playback.runs().iter();
@@ -40,7 +41,8 @@ pub fn svg(context: &RunContext) -> String {
     };
     let stills: Vec<_> = runs.filter_map(still).collect();
     let is_light = gloo::utils::document_element().get_attribute("data-theme").as_deref() == Some("light");
-    svg_file(&stills, if is_light { Theme::Light } else { Theme::Dark })
+    let theme = if is_light { Theme::Light } else { Theme::Dark };
+    async move { svg_file(&stills, theme, file_bytes(font::PATH).await.as_deref()) }
 }
 
 /// Converts the picture from SVG to PNG.
@@ -51,11 +53,12 @@ pub async fn png(svg: String) -> Result<web_sys::Blob, String> {
 }
 
 /// Puts the PNG on the clipboard. Returns whether the browser allows that.
-pub async fn copy(svg: String) -> bool {
+pub async fn copy(svg: impl Future<Output = String> + 'static) -> bool {
     // Safari wants the call before the picture is ready, while it still remembers the click.
     let clipboard = gloo::utils::window().navigator().clipboard();
     let kinds = Object::new();
-    let _ = Reflect::set(&kinds, &"image/png".into(), &future_to_promise(rasterised(svg)));
+    let png = future_to_promise(async { rasterised(svg.await).await });
+    let _ = Reflect::set(&kinds, &"image/png".into(), &png);
     match ClipboardItem::new_with_record_from_str_to_blob_promise(&kinds) {
         Ok(item) if !clipboard.is_undefined() => JsFuture::from(clipboard.write(&Array::of1(&item))).await.is_ok(),
         _ => false,

@@ -6,7 +6,7 @@ use partitura_draw::{Align, FrameShape, Ink, Label, Outline, Paint, Rect, Segmen
 use partitura_engine::base::ShortMap;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsValue;
-use web_sys::js_sys::{Array, parse_float};
+use web_sys::js_sys::{Array, Reflect, parse_float};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// What a pen depends on, beside its canvas.
@@ -69,6 +69,8 @@ impl CanvasPen {
         let zoom = Some(parse_float(&read("--zoom", "1"))).filter(|zoom| *zoom > 0.0);
         clear(&context, size, zoom.unwrap_or(1.0));
         context.set_line_join("round");
+        // Hinting would round each letter to whole pixels, and the layout has the font's own widths.
+        let _ = Reflect::set(&context, &"textRendering".into(), &"geometricPrecision".into());
         Some(Self {
             context,
             surroundings: Surroundings::now(size),
@@ -142,7 +144,7 @@ impl CanvasPen {
                 self.fill_and_stroke(outline, paint, left);
             }
             Shape::Text(label) => {
-                self.set_alpha(frame_shape.opacity);
+                self.set_alpha(frame_shape.opacity * frame_shape.clip.map_or(1.0, |clip| label.opacity_beside(clip.x)));
                 self.write(label);
             }
             Shape::Group(_) => {}
@@ -172,7 +174,7 @@ impl CanvasPen {
         // The font size is rounded to quarter pixels, so that nearly equal sizes do not set the font again.
         let quarters = (4.0 * label.size).round() as u32;
         if changes(&mut self.settings.font, (quarters, label.strong, label.mono)) {
-            let weight = if label.strong { 600 } else { 400 };
+            let weight = label.weight().number();
             let (whole, hundredths) = (quarters / 4, quarters % 4 * 25);
             let [sans, mono] = &self.families;
             let family = if label.mono { mono } else { sans };
@@ -276,7 +278,7 @@ impl CanvasPen {
 fn is_left_of(shape: &Shape, left: f64) -> bool {
     match shape {
         Shape::Painted(Outline::Rect(rect, _), _) => rect.right() < left - 2.0,
-        Shape::Text(label) => label.bounds().right() < left,
+        Shape::Text(label) => label.opacity_beside(left) == 0.0,
         _ => false,
     }
 }

@@ -61,7 +61,7 @@ pub(crate) fn picture(args: &Args) -> Result<(), Failure> {
         ThemeName::Light => Theme::Light,
         ThemeName::Dark => Theme::Dark,
     };
-    let svg = svg_file(&[picture], theme);
+    let svg = svg_file(&[picture], theme, Some(partitura_draw::font::FILE));
     io::stdout().write_all(svg.as_bytes()).map_err(Failure::stdout)
 }
 

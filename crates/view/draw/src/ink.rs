@@ -42,6 +42,11 @@ pub enum Ink {
 }
 
 impl Ink {
+    /// Draws a text on a patch of this colour, which hides the lines behind it.
+    pub fn behind(self, label: Label) -> [Shape; 2] {
+        [self.fill().rect(label.bounds().inset(-1.0), 2.0), Shape::Text(label)]
+    }
+
     #[cfg(test)]
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         use Ink::{Bad, Cell, Crown, Edge, Faint, Focus, Lead, Line, Ok, OnKey, Panel, Paper, Soft, Text, Warn};

@@ -1,7 +1,11 @@
-//! Lines of text. Their widths are estimates, because the fonts of the browser are not known.
+//! Lines of text.
 
+use crate::font::{Weight, exact_width, steady_width};
 use crate::{Ink, Point, Rect};
 use partitura_format::shortened_among;
+
+/// The width of a character of the monospace font, for a font size of 1. The device supplies that font.
+const MONO_WIDTH: f64 = 0.603;
 
 /// The horizontal alignment of a text relative to its anchor point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -157,38 +161,62 @@ impl Label {
 
     /// Shortens a name to fit into `width` pixels, and keeps the part that distinguishes it from `others`.
     pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
-        let max_chars = (width / self.size / self.em()).floor().max(0.0);
-        if max_chars < 1.0 {
-            self.text.clear();
-        } else if self.text.chars().count() as f64 > max_chars {
-            self.text = shortened_among(&self.text, others, max_chars as usize);
+        /// No character is narrower than this, for a font size of 1.
+        const NARROWEST: f64 = 0.2;
+        if self.width() <= width {
+            return self;
         }
+        let name = std::mem::take(&mut self.text);
+        let most = name.chars().count().min((width / self.size / NARROWEST) as usize);
+        let mut shorter = (1..=most).rev().map(|chars| shortened_among(&name, others, chars));
+        self.text = shorter
+            .find(|text| self.width_of(text, steady_width) <= width)
+            .unwrap_or_default();
         self
     }
 
-    /// Returns a generous estimate of the text's width, in pixels.
+    /// Returns the width that the text needs, in pixels. It stays the same while the digits of a number change.
     pub fn width(&self) -> f64 {
-        self.text.chars().count() as f64 * self.size * self.em()
+        self.width_of(&self.text, steady_width)
     }
 
-    /// Returns the estimated bounding box of the text.
+    /// Returns the box that the text needs, with room for ascenders, descenders and any digits.
     pub fn bounds(&self) -> Rect {
-        let width = self.width();
+        self.aligned(self.width(), 0.75, 0.2)
+    }
+
+    /// Returns the box of the text as it is painted, from the top of its capitals to its baseline.
+    pub fn painted_bounds(&self) -> Rect {
+        self.aligned(self.width_of(&self.text, exact_width), 0.73, 0.0)
+    }
+
+    /// Returns the opacity of a text that scrolls out at the edge `left`. It fades there, so that no part of a word stays.
+    pub fn opacity_beside(&self, left: f64) -> f64 {
+        const FADE: f64 = 3.0;
+        (1.0 - (left - self.bounds().x) / FADE).clamp(0.0, 1.0)
+    }
+
+    /// The weight of the text.
+    pub fn weight(&self) -> Weight {
+        if self.strong { Weight::Strong } else { Weight::Regular }
+    }
+
+    fn width_of(&self, text: &str, measure: fn(&str, Weight) -> f64) -> f64 {
+        if self.mono {
+            self.size * MONO_WIDTH * text.chars().count() as f64
+        } else {
+            self.size * measure(text, self.weight())
+        }
+    }
+
+    /// Returns a box at the anchor point. `above` and `below` are multiples of the font size.
+    fn aligned(&self, width: f64, above: f64, below: f64) -> Rect {
         let x = match self.align {
             Align::Start => self.at.x,
             Align::Middle => self.at.x - width / 2.0,
             Align::End => self.at.x - width,
         };
-        Rect::new(x, self.at.y - 0.75 * self.size, width, 0.95 * self.size)
-    }
-
-    /// Width of a character for a font size of 1. Wide system fonts (DejaVu, Verdana) stay below it on average.
-    fn em(&self) -> f64 {
-        match (self.mono, self.strong) {
-            (true, _) => 0.603,
-            (false, false) => 0.58,
-            (false, true) => 0.64,
-        }
+        Rect::new(x, self.at.y - above * self.size, width, (above + below) * self.size)
     }
 }
 
@@ -217,6 +245,18 @@ mod tests {
         assert_eq!(label("coordinator").fit(100.0).text, "coordinator");
         assert_eq!(label("coordinator").fit(31.0).text, "coor…");
         assert_eq!(label("coordinator").fit(2.0).text, "");
+    }
+
+    #[test]
+    fn a_name_fills_its_width_whatever_its_letters() {
+        for name in [
+            "iiiiiiiiiiiiiiiiiiiiiiiiiiiiii",
+            "WWWWWWWWWWWWWWW",
+            "注文注文注文注文注文",
+        ] {
+            let width = Label::new(0.0, 0.0, 10.0, Ink::Text, name).fit(60.0).width();
+            assert!((47.0..=60.0).contains(&width), "{name}: {width}");
+        }
     }
 
     #[test]

@@ -9,6 +9,7 @@ mod animation;
 mod arrow_keys;
 mod colour;
 mod course;
+pub mod font;
 mod geometry;
 mod ink;
 mod label;

@@ -134,8 +134,7 @@ impl Shape {
                 });
                 path.start().is_some_and(is_inside)
             }
-            // A text is dropped only if it sticks out on the left, by more than half its font size.
-            Self::Text(label) => label.bounds().x >= clip.x - 0.5 * label.size,
+            Self::Text(label) => label.opacity_beside(clip.x) > 0.9,
             Self::Group(_) => true,
         };
         is_visible.then_some(self)

@@ -1,6 +1,8 @@
-//! Writes shapes as SVG. An exported file uses no CSS, because slide and drawing programs support only part of it.
+//! Writes shapes as SVG. An exported file uses CSS only for its font, because slide and drawing programs support only
+//! part of it.
 
 use crate::{Ink, Outline, Paint, Shape, Theme, px, text_at, ungrouped};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use std::fmt::Write;
 
 /// A static picture: a list of shapes, from back to front.
@@ -28,8 +30,8 @@ impl StaticPicture {
     }
 }
 
-/// A complete SVG file with these pictures side by side.
-pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
+/// A complete SVG file with these pictures side by side. With `woff2`, the file has the page's font in it.
+pub fn svg_file(pictures: &[StaticPicture], theme: Theme, woff2: Option<&[u8]>) -> String {
     let sizes = || pictures.iter().map(|picture| picture.size);
     let width = px(sizes().map(|(width, _)| width).sum());
     let height = px(sizes().map(|(_, height)| height).fold(0.0, f64::max));
@@ -39,9 +41,17 @@ pub fn svg_file(pictures: &[StaticPicture], theme: Theme) -> String {
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{font}\" stroke-linecap=\"round\" \
-         stroke-linejoin=\"round\">\n<desc>{}</desc>\n<rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>\n",
+         stroke-linejoin=\"round\" text-rendering=\"geometricPrecision\">\n\
+         <desc>{}</desc>\n<rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>\n",
         escaped(&descriptions.join(" "))
     );
+    if let Some(woff2) = woff2 {
+        let source = format!("url(\"data:font/woff2;base64,{}\")", BASE64_STANDARD.encode(woff2));
+        let _ = writeln!(
+            svg,
+            "<style>@font-face{{font-family:Inter;font-weight:100 900;src:{source}}}</style>"
+        );
+    }
     let mut left = 0.0;
     for picture in pictures {
         let elements = svg_elements(&picture.shapes, Some(theme));
@@ -181,7 +191,8 @@ mod tests {
 
     #[test]
     fn a_file_has_its_pictures_side_by_side_in_the_colours_of_its_theme() {
-        let file = svg_file(&[picture(), picture()], Theme::Light);
+        let file = svg_file(&[picture(), picture()], Theme::Light, Some(b"font"));
+        assert!(file.contains("data:font/woff2;base64,Zm9udA=="), "{file}");
         assert!(
             file.contains("viewBox=\"0 0 200 40\"") && file.contains("translate(100)"),
             "{file}"

@@ -35,6 +35,14 @@ pub struct TagLayout {
     placed: TagPositions,
 }
 
+/// Returns the space that the line from a label's `frame` to its target `near` takes; `None` if the two touch.
+fn stem(frame: Rect, near: Rect) -> Option<Rect> {
+    let top = frame.bottom().min(near.bottom());
+    let height = frame.y.max(near.y) - top;
+    let x = frame.centre().x.clamp(near.x, near.right().max(near.x));
+    (height > 0.0).then(|| Rect::new(x - 1.0, top, 2.0, height))
+}
+
 impl TagLayout {
     /// Creates a layout within `bounds`. `taken` holds the bounding boxes of the texts that are already in the picture.
     pub fn new(bounds: Rect, font: f64, taken: Vec<Rect>) -> Self {
@@ -90,9 +98,10 @@ impl TagLayout {
     /// Positions a callout with `text` near the tile, and stores it in `tile.callout`.
     fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = text_at(0.0, 0.0, self.font, text).strong().fit(self.widest());
-        // A negative inset enlarges the tile by a margin, which leaves space for the ring of a timer.
-        let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
-        let width = label.width() + 8.0;
+        // A negative inset enlarges the tile by a margin, which leaves space for the ring of a timer, or for crosses.
+        let has_signs = tile.timer.is_some() || tile.failures > 0;
+        let near = tile.rect.inset(if has_signs { -10.0 } else { -5.0 });
+        let width = label.width() + self.font * 0.8;
 
         // The callout of a moving tile passes over other texts anyway, so it does not look for free space. It stays
         // centred above or below the tile, because it would cover the tile while it changed sides.
@@ -124,7 +133,7 @@ impl TagLayout {
 
     /// Returns the width in pixels of a lesson step's label with `text`, including its padding.
     fn label_width(&self, text: &str) -> f64 {
-        text_at(0.0, 0.0, self.font, text).strong().fit(self.widest()).width() + 10.0
+        text_at(0.0, 0.0, self.font, text).strong().fit(self.widest()).width() + self.font
     }
 
     /// Draws a lesson step's label in free space near the top or bottom edge of `near`.
@@ -191,15 +200,19 @@ impl TagLayout {
         let mut candidates: Vec<(f64, Rect)> = grid
             .filter(|(_, frame)| frame.y >= bounds.y && frame.bottom() <= bounds.bottom())
             .collect();
-        // A label with a line may also stand left of its target.
-        let beside = Rect::new(
-            near.x - width - 2.0,
-            near.centre().y - self.height() / 2.0,
-            width,
-            self.height(),
-        );
-        if has_stem && beside.x >= 0.0 {
-            candidates.push((BESIDE_COST, beside));
+        // A label may also stand left of its target: at its middle, or else at its top or its bottom.
+        let spare_height = (near.h - self.height()) / 2.0;
+        for (shift, cost) in [
+            (0.0, 0.0),
+            (-spare_height, SIDEWAYS_COST),
+            (spare_height, SIDEWAYS_COST),
+        ] {
+            let y = near.centre().y - self.height() / 2.0 + shift;
+            let beside = Rect::new(near.x - width - 2.0, y, width, self.height());
+            // The line of a callout leads to the middle.
+            if bounds.contains(&beside) && (shift == 0.0 || !has_stem) {
+                candidates.push((BESIDE_COST + cost, beside));
+            }
         }
 
         // The position from the last layout gets a bonus, so that a label does not hop about.
@@ -220,10 +233,10 @@ impl TagLayout {
         // cost, because a position far from the target is even harder to read.
         let cost = |(cost, frame): &(f64, Rect)| {
             let covered = [(&self.avoided, AVOIDED_COST), (&self.spared, SPARED_COST)].into_iter();
-            cost + covered
-                .filter(|(areas, _)| !is_clear_of(areas, frame))
-                .map(|(_, cost)| cost)
-                .sum::<f64>()
+            let covered = covered.filter(|(areas, _)| !is_clear_of(areas, frame));
+            let mut texts = self.taken.iter().chain(&self.spared);
+            let crosses_text = stem(*frame, near).is_some_and(|stem| texts.any(|text| text.overlaps(&stem)));
+            cost + covered.map(|(_, cost)| cost).sum::<f64>() + if crosses_text { SPARED_COST } else { 0.0 }
         };
         let best = |candidates: &[(f64, Rect)]| {
             let free = candidates.iter().filter(|(_, frame)| is_clear_of(&self.taken, frame));

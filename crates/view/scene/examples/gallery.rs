@@ -2,7 +2,7 @@
 //!
 //! Arguments: the folder, and then the lessons. Without any, it takes all that are built in.
 
-use partitura_draw::{Theme, escaped, svg_file};
+use partitura_draw::{Theme, escaped, font, svg_file};
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_scene::lesson::still::{PHONE_SIZE, PROJECTOR_SIZE, StepPictures};
 use std::error::Error;
@@ -68,8 +68,8 @@ fn section(folder: &Path, name: &str) -> Outcome<String> {
             let file = |theme: &str| format!("{name}-{number}-{device}-{theme}.svg");
             let light = file("light");
             let dark = file("dark");
-            fs::write(folder.join(&light), svg_file(&picture, Theme::Light))?;
-            fs::write(folder.join(&dark), svg_file(&picture, Theme::Dark))?;
+            fs::write(folder.join(&light), svg_file(&picture, Theme::Light, Some(font::FILE)))?;
+            fs::write(folder.join(&dark), svg_file(&picture, Theme::Dark, Some(font::FILE)))?;
             writeln!(
                 html,
                 "<picture><source media='(prefers-color-scheme: dark)' srcset={dark}><img loading=lazy src={light} \

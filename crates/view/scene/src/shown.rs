@@ -87,7 +87,7 @@ impl ShownRun {
         let made_for = (
             playback.run_number(),
             focus.dictionary().key_count(),
-            focus.known_keys().to_vec(),
+            [focus.known_keys(), focus.keys()].concat(),
         );
         let palette = if made_for == before.made_for && before.palette.keyless == run.projections().keyless {
             before.palette.clone()

@@ -40,7 +40,7 @@ impl Badge {
 
     /// The width of the badge's frame, in pixels.
     pub fn width(&self) -> f64 {
-        text_at(0.0, 0.0, self.font, &self.text).strong().width() + 9.0
+        text_at(0.0, 0.0, self.font, &self.text).strong().width() + self.font
     }
 
     /// Returns the badge's bounding box. `left` is the middle of its left edge.

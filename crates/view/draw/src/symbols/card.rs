@@ -24,7 +24,7 @@ pub fn dead_card(rect: Rect, ink: Ink) -> Vec<Shape> {
     ];
     if ink == Ink::Bad {
         let radius = (0.3 * rect.h).min(9.0);
-        shapes.extend(cross_symbol(Point::new(rect.right() - 4.0, rect.y + 4.0), radius, ink));
+        shapes.extend(cross_symbol(Point::new(rect.right() - 2.5, rect.y + 2.0), radius, ink));
     }
     shapes
 }

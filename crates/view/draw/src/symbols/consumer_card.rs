@@ -105,7 +105,9 @@ impl ConsumerCard {
         let (symbol_centre, radius) = self.dial(rect);
         // Text beside the symbol starts right of its ring, whose stroke reaches 13 % beyond the radius.
         let left = symbol_centre.x + 1.13 * radius + (0.04 * rect.w).max(2.0);
-        let width = rect.right() - PADDING - left;
+        // The corner of a crashed consumer's card has a cross.
+        let has_cross = self.symbol.status == ConsumerStatus::Crashed && rect.h < TWO_LINES_EMS * self.font;
+        let width = rect.right() - PADDING - left - if has_cross { 6.0 } else { 0.0 };
         let ink = self.symbol.ink();
         // Only a note on a problem is bold and has the colour of the symbol.
         let is_fine = matches!(ink, Ink::Ok | Ink::Faint);
@@ -134,20 +136,21 @@ impl ConsumerCard {
         // An upright card is narrow and high, and has its text below the symbol.
         if self.is_upright(rect) {
             let y = rect.bottom() - 0.8 * self.font;
+            let whole = rect.w - 2.0 * PADDING;
             // `at` takes the baseline, which lies 0.36 of the font size below the middle of the text.
             let centred_at = |label: Label, y: f64| label.middle().at(rect.centre().x, y + 0.36 * self.font);
             let centred = |label: Label| centred_at(label, y);
             if self.has_three_lines(rect) {
-                let name = name(y, rect.w).map(|name| centred_at(name, y - self.font - 2.0));
-                return [name, note(y, rect.w).map(centred)];
+                let name = name(y, whole).map(|name| centred_at(name, y - self.font - 2.0));
+                return [name, note(y, whole).map(centred)];
             }
             if self.notes.is_empty() {
-                return [name(y, rect.w).map(centred), None];
+                return [name(y, whole).map(centred), None];
             }
             // The note stands beside the symbol and the name below it. They swap if the note only fits below.
-            return match (note(symbol_centre.y, width), note(y, rect.w)) {
+            return match (note(symbol_centre.y, width), note(y, whole)) {
                 (None, Some(below)) => [name(symbol_centre.y, width), Some(centred(below))],
-                (beside, _) => [beside, name(y, rect.w).map(centred)],
+                (beside, _) => [beside, name(y, whole).map(centred)],
             };
         }
 

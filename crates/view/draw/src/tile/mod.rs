@@ -8,6 +8,7 @@ mod shapes;
 pub use outline::empty_slots;
 pub use shapes::{READ_OPACITY, draw_tiles};
 
+use crate::font::{Weight, steady_width};
 use crate::{KeyMark, Point, Rect};
 use std::iter::once;
 
@@ -215,7 +216,7 @@ impl Tile {
 
     /// Returns the minimum width of a tile that shows `text` in the font size `font`, in pixels.
     pub fn width_for(text: &str, font: f64) -> f64 {
-        1.1 + font * text.chars().map(shapes::em).sum::<f64>()
+        shapes::min_margin(text) + 0.1 + font * steady_width(text, Weight::Strong)
     }
 
     fn fits(&self, text: &str) -> bool {

@@ -1,6 +1,7 @@
 //! The shapes that draw a tile.
 
 use super::{RecordLook, Tile, Verdict, outline};
+use crate::font::{Weight, steady_width};
 use crate::symbols::{cross_symbol, tick_symbol};
 use crate::tag_layout::TAG_PADDING;
 use crate::{Ink, PathData, Placement, Point, Rect, Shape, text_at};
@@ -12,13 +13,15 @@ pub const READ_OPACITY: f64 = 0.3;
 /// The height of a tile, in pixels, below which it has no badge, so that its fill must show its state.
 const MIN_BADGE_HEIGHT: f64 = 13.0;
 
-/// The width of a letter on a tile, for a font size of 1.
-pub(super) fn em(letter: char) -> f64 {
-    match letter {
-        'W' => 1.1,
-        '…' | 'm' | 'w' => 0.95,
-        'f' | 'i' | 'j' | 'l' | 'r' | 't' | ' ' | ':' => 0.42,
-        _ => 0.66,
+/// The space beside a tile's text, on both sides together, where the tile has it.
+const MARGIN: f64 = 9.0;
+
+/// Returns the least space beside a tile's text. The width of a number has room for the widest digits already.
+pub(super) fn min_margin(text: &str) -> f64 {
+    if text.ends_with(|last: char| last.is_ascii_digit()) {
+        1.0
+    } else {
+        3.0
     }
 }
 
@@ -42,10 +45,11 @@ impl Tile {
         let y = self.rect.centre().y;
         // Returns a line in a font of at most `size` that fits the tile, or `None` if that is below `min_font`.
         let line = |text: String, size: f64, y: f64| {
-            // The margin is 7 pixels, but shrinks to 1 before the letters get too small. `em` is a letter's width at
-            // font size 1.
-            let fitting_size = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
-            let size = size.min(fitting_size(7.0).max(self.min_font)).min(fitting_size(1.0));
+            // The margin shrinks before the letters get too small.
+            let fitting_size = |margin: f64| (w - margin) / steady_width(&text, Weight::Strong);
+            let size = size
+                .min(fitting_size(MARGIN).max(self.min_font))
+                .min(fitting_size(min_margin(&text)));
             (size >= self.min_font && !text.is_empty() && h >= size + 2.0).then_some(Line { text, size, y })
         };
         let letters = self.mark.letters.clone();
@@ -145,14 +149,17 @@ impl Tile {
         shapes
     }
 
-    /// Draws the crosses of the failed attempts down the tile's right edge, and the verdict in front of them.
+    /// Draws the crosses of the failed attempts along the tile's top edge, and the verdict in front of them.
     fn attempts(&self, shapes: &mut Vec<Shape>) {
-        /// More crosses would reach into the next row.
+        /// More crosses would reach over the next tile.
         const MAX_CROSSES: usize = 4;
         let Rect { y, w, h, .. } = self.rect;
-        let radius = (0.2 * w.min(h)).clamp(5.5, 10.0);
+        let radius = (0.2 * w.min(h)).clamp(5.5, 7.0);
         for index in 0..self.failures.min(MAX_CROSSES) {
-            let centre = Point::new(self.rect.right(), y + (0.8 + 1.9 * index as f64) * radius);
+            let centre = Point::new(
+                self.rect.right() - (0.5 + 1.9 * index as f64) * radius,
+                y - 0.4 * radius,
+            );
             let cross = cross_symbol(centre, radius, Ink::Bad);
             shapes.push(Shape::group(index, Placement::Layout, cross.to_vec()));
         }
@@ -171,7 +178,7 @@ impl Tile {
     fn badge(&self, shapes: &mut Vec<Shape>) {
         let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
         // The badge is a disc on the top right corner. Its sizes are tuned by eye.
-        let centre = Point::new(self.rect.right() - 2.0, self.rect.y);
+        let centre = Point::new(self.rect.right() - 1.0, self.rect.y - 0.35 * radius);
         let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(centre, radius);
         let symbol = |path| Ink::Paper.stroke(1.6).path(path);
         match self.look {
@@ -203,7 +210,7 @@ impl Tile {
             RecordLook::Acquired(member) => {
                 // The number of the share consumer that holds the record.
                 let radius = 0.7 * self.min_font;
-                let centre = Point::new(centre.x + 2.0 - radius, centre.y - 0.4 * radius);
+                let centre = Point::new(self.rect.right() - radius, self.rect.y - 0.4 * radius);
                 let number = text_at(centre.x, centre.y, self.min_font, member.to_string());
                 shapes.extend([
                     Ink::Focus.fill().circle(centre, radius),

@@ -1,18 +1,20 @@
 //! Texts that are only drawn where they cover no other text.
 
 use super::sheet::Sheet;
-use partitura_draw::{Ink, Label, Placement, Rect, Shape, id_of, words};
+use partitura_draw::{Ink, Label, Paint, Placement, Rect, Shape, id_of, words};
 
 /// The time on the screen for which a label stays after its reason has gone, in milliseconds. Any less could not be read.
 pub(crate) const LABEL_MS: f64 = 1_100.0;
 
 /// How a caption stands out from what is behind it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum CaptionStyle {
     /// The text alone.
     Plain,
     /// The text on a patch of the page's background, for use on a line.
     Patched,
+    /// The text on a patch of the shape that it stands on: its colour, and the tint on that, if any.
+    On(Ink, Option<Paint>),
     /// Light text on a pill of the label's colour.
     Filled,
 }
@@ -22,7 +24,12 @@ impl CaptionStyle {
         let text = label.bounds();
         match self {
             Self::Plain => text,
-            _ => Rect::new(text.x - 3.0, text.y - 2.0, text.w + 6.0, text.h + 4.0),
+            Self::On(..) => Rect::new(text.x - 1.5, text.y, text.w + 3.0, text.h),
+            Self::Patched => Rect::new(text.x - 3.0, text.y - 2.0, text.w + 6.0, text.h + 4.0),
+            Self::Filled => {
+                let padding = 0.45 * label.size;
+                Rect::new(text.x - padding, text.y - 2.0, text.w + 2.0 * padding, text.h + 4.0)
+            }
         }
     }
 }
@@ -62,6 +69,7 @@ impl Sheet<'_> {
         let shapes = self.drawing.layers.iter().flat_map(|layer| &layer.shapes);
         let named = self.drawing.tiles.iter().filter(|tile| tile.is_named());
         let named = named.map(|tile| tile.rect.inset(-3.0));
+        let shapes = shapes.chain(&self.drawing.labels);
         shapes.filter_map(Shape::text_bounds).chain(named).collect()
     }
 
@@ -106,7 +114,7 @@ impl Sheet<'_> {
             label,
         } in captions
         {
-            // The width of a text is only an estimate, so a text on a rounded background (a pill) is centred on it.
+            // A pill has room for the widest digits, so its text is centred on it.
             let centred = label.clone().middle().at(frame.centre().x, label.at.y);
             let ink_on_pill = if matches!(label.ink, Ink::Key(_)) {
                 Ink::OnKey
@@ -117,6 +125,13 @@ impl Sheet<'_> {
             let name = (about, words(&label.text));
             let caption_shapes = match style {
                 CaptionStyle::Plain => vec![Shape::Text(label)],
+                CaptionStyle::On(ground, tint) => {
+                    let patches = [ground.fill()]
+                        .into_iter()
+                        .chain(tint)
+                        .map(|paint| paint.rect(frame, 2.0));
+                    patches.chain([Shape::Text(label)]).collect()
+                }
                 CaptionStyle::Patched => vec![Ink::Paper.fill().rect(frame, frame.h / 2.0), Shape::Text(centred)],
                 CaptionStyle::Filled => {
                     // The edge sets the pill off from the records behind it, which can have nearly its colour.

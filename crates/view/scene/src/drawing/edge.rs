@@ -139,8 +139,9 @@ impl Sheet<'_> {
         let (Some(squares), Some(entrance)) = (strip.squares, way.last()) else {
             return;
         };
+        let records = self.squares.unwrap_or(squares).records;
         for (arrival, progress) in self.under_way(arrivals) {
-            if arrival.offset.0 % squares.records == 0 && !self.is_followed(arrival.record) {
+            if arrival.offset.0 % records == 0 && !self.is_followed(arrival.record) {
                 let place = strip.square(squares, arrival.offset.0).centre();
                 let route = Route::new(way.iter().copied().chain([Point::new(place.x, entrance.y), place]));
                 self.dots.push(Dot {

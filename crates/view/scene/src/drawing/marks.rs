@@ -114,6 +114,17 @@ impl Sheet<'_> {
             }
         }
 
+        let mut ringed = Vec::new();
+        for (name, label) in marks {
+            let parts = drawing.targets.iter().filter(|(other, _)| other == name);
+            match parts.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) {
+                Some(rect) => ringed.push((rect, label)),
+                None => drawing.missing.push(name.to_owned()),
+            }
+        }
+        // A label on another marked element would seem to be about that.
+        self.kept_clear.extend(ringed.iter().map(|(rect, _)| *rect));
+
         let font = self.min_font.max(MIN_TAG_FONT);
         // A label never covers the texts in `taken`, and if possible none of the areas that the view keeps clear, no
         // caption and no key name. It keeps its position from the last frame unless another is much better.
@@ -126,20 +137,16 @@ impl Sheet<'_> {
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(label_layout.label(near, &text));
         }
-        for (name, label) in marks {
-            let parts = drawing.targets.iter().filter(|(other, _)| other == name);
-            let Some(rect) = parts.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
-                drawing.missing.push(name.to_owned());
-                continue;
-            };
-            drawing.labels.push(Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0));
-            drawing.labels.extend(
-                label
-                    .into_iter()
-                    .flat_map(|text| label_layout.tied_label(rect.inset(-2.0), text)),
-            );
+        for (rect, label) in &ringed {
+            let tags = label
+                .iter()
+                .flat_map(|text| label_layout.tied_label(rect.inset(-2.0), text));
+            drawing.labels.extend(tags);
         }
         self.state.tags = label_layout.finish();
+        // The rings lie behind the captions, which they would cross.
+        let ring = |(rect, _): &(Rect, _)| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0);
+        self.layer("rings", ringed.iter().map(ring).collect());
     }
 
     /// Registers the records as targets that a step can highlight. A highlighted key gets the bounds of its first

@@ -77,7 +77,7 @@ pub struct Drawing {
     pub layers: Vec<Layer>,
     /// Shapes that only show that an element can be clicked. Exports and printouts omit them.
     pub hints: Vec<Shape>,
-    /// The highlight rings and labels of the current lesson step, drawn in front of everything.
+    /// The labels of the current lesson step, drawn in front of everything.
     pub labels: Vec<Shape>,
     /// The elements that can be clicked or have a tooltip. A later element covers an earlier one.
     pub hotspots: Vec<Hotspot>,

@@ -1,7 +1,7 @@
 //! Keeps places in the picture free for the controls of the stage.
 
 use super::Sheet;
-use partitura_draw::Rect;
+use partitura_draw::{Ink, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_run::controls::stage::StageTab;
 
@@ -52,9 +52,11 @@ impl Sheet<'_> {
     }
 
     /// Keeps a place for the field that covers a name, which begins at `x` and has its middle at `y`. Returns the place.
-    pub(crate) fn name_slot(&mut self, slot: Slot, x: f64, y: f64, max_right: f64) -> Rect {
-        let width = (7.0 * self.font).min(max_right - x);
-        let rect = Rect::new(x - 2.0, y - 0.85 * self.font, width, 1.5 * self.font);
+    pub(crate) fn name_slot(&mut self, slot: Slot, name: &str, x: f64, y: f64, max_right: f64) -> Rect {
+        const PADDING: f64 = 4.0;
+        let needed = self.text(x, y, Ink::Soft, name).strong().width() + 3.0 * PADDING;
+        let width = needed.clamp(5.0 * self.font, 16.0 * self.font).min(max_right - x);
+        let rect = Rect::new(x - PADDING, y - 0.75 * self.font, width, 1.5 * self.font);
         self.slot(slot, rect);
         rect
     }

@@ -415,10 +415,13 @@ fn the_log_claims_no_isolation_level_and_no_end_for_real_clients() {
 fn clients_keep_the_part_that_differs_and_the_first_keys_get_a_letter() {
     let mut live = connect();
     live.shown();
-    let narrow = drawing(&live.page, ViewId::System, (390.0, 600.0));
+    let narrow = drawing(&live.page, ViewId::System, (330.0, 600.0));
     assert!(narrow.says("connector-") && narrow.says("producer-orders-0") && narrow.says("producer-outbox-0"));
-    let narrower = drawing(&live.page, ViewId::System, (330.0, 600.0));
-    assert!(narrower.says("connect…orders…") && narrower.says("connect…outbox…"));
+    let narrower = drawing(&live.page, ViewId::System, (280.0, 600.0)).texts();
+    for word in ["orders", "outbox"] {
+        let is_client = |text: &String| text.starts_with("conn") && text.contains(&format!("…{word}"));
+        assert!(narrower.iter().any(is_client), "{narrower:?}");
+    }
     let palette = live.moment().palette;
     let topic = live.page.run().focus();
     let labels: Vec<&str> = topic.real_keys().map(|key| palette.label(key)).collect();

@@ -42,6 +42,11 @@ impl KeyLoad {
     /// The most keys with a name.
     pub(crate) const MAX_NAMED: usize = 8;
 
+    /// Whether a key is one of those that the stage makes for a long tail.
+    pub fn is_of_tail(name: &str) -> bool {
+        name.starts_with(TAIL_PREFIX)
+    }
+
     /// Reads the load of the topic of `focus`. `None` if the stage cannot change it.
     pub fn new(focus: Focus) -> Option<Self> {
         Self::at_rate(focus, focus.rate())
@@ -62,7 +67,7 @@ impl KeyLoad {
         let (mut named, mut tail, mut tail_weight) = (Vec::new(), Vec::new(), 0);
         for (key, weight) in keys.iter().zip(weights) {
             let name = focus.dictionary().key_text(*key).to_string();
-            if named.len() == Self::MAX_NAMED || (name.starts_with(TAIL_PREFIX) && !named.is_empty()) {
+            if named.len() == Self::MAX_NAMED || (Self::is_of_tail(&name) && !named.is_empty()) {
                 tail.push(name);
                 tail_weight += weight;
                 continue;
@@ -109,7 +114,7 @@ impl KeyLoad {
                 "With a salt or a second part, {name} and {} could become the same key.",
                 other.name
             ))
-        } else if name.starts_with(TAIL_PREFIX) {
+        } else if Self::is_of_tail(name) {
             Err(format!("Names that begin with {TAIL_PREFIX} belong to the long tail."))
         } else {
             Ok(name.to_owned())

@@ -333,5 +333,10 @@ pub(crate) fn partition_names(partitions: &[u16]) -> String {
 /// The text of a key or of a group's name, short enough for a sentence.
 fn key_name(key: KeyId, labels: &Labels) -> String {
     const MAX_CHARS: usize = 24;
-    shortened(labels.names.dictionary.key_text(key), MAX_CHARS)
+    let name = labels.names.dictionary.key_text(key);
+    // Ids mostly differ at their end.
+    match name.char_indices().rev().nth(MAX_CHARS / 2 - 1) {
+        Some((end, _)) if name.chars().count() > MAX_CHARS => shortened(name, MAX_CHARS / 2) + &name[end..],
+        _ => name.to_string(),
+    }
 }

@@ -272,8 +272,8 @@ fn draw_foot(sheet: &mut Sheet, lane: Rect) {
     let mut x = sheet.drawing.size.0 / 2.0 - 1.4 * entry_width;
     for (outcome, word) in kinds {
         draw_block(sheet, around(Point::new(x, y + 24.0), 18.0, 18.0), outcome);
-        // `text` takes a centre, so estimate the width of the word, at 0.62 em per letter.
-        let word_width = 0.62 * sheet.font * word.len() as f64;
+        // `text` takes a centre.
+        let word_width = sheet.text(0.0, 0.0, Ink::Soft, word).width();
         text(
             sheet,
             Ink::Soft,

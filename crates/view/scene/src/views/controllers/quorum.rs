@@ -158,7 +158,8 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
 
     let (centre, crown_width) = crown_position(rect);
     let left = centre.x + crown_width * 0.65;
-    let width = rect.right() - 5.0 - left;
+    // The corner has the cross of a controller that is down.
+    let width = rect.right() - 9.0 - left;
     let font = sheet.font.min(rect.h * 0.2).max(sheet.min_font);
     // A low card has no line for the role. The crown and the quorum's frame then show it.
     let has_role = rect.h >= 4.0 * font;

@@ -44,7 +44,9 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, rows: &[Row]) {
     }
     for (records, x) in strip.ticks() {
         let label = sheet.text(x, y, Ink::Faint, compact_down(records)).middle();
-        if label.bounds().right() < strip.rect.right() {
+        // The sign of a partition that takes no writes stands where the axis begins.
+        let has_sign = records == 0 && rows[0].write_symptom.is_some();
+        if label.bounds().right() < strip.rect.right() && !has_sign {
             sheet.caption(CaptionStyle::Plain, [label]);
         }
     }
@@ -60,7 +62,7 @@ pub(super) fn lag_number(sheet: &Sheet, strip: &Strip, lane: Rect, lag: u64, sym
     };
     let stands_out = symptom.is_some() || lag > MAX_TILES_WAITING;
     // The size leaves space for three digits, so that it stays the same while they count up.
-    let widest = sheet.text(0.0, 0.0, Ink::Text, format!("{text:3}")).strong().width();
+    let widest = sheet.text(0.0, 0.0, Ink::Text, format!("{text:0>3}")).strong().width();
     let size = (sheet.font * (lane.right() - left) / widest).min(lane.h + 4.0);
     let size = size.max(sheet.min_font);
     let label = sheet.text(left, 0.0, Ink::Text, text).strong_if(stands_out);

@@ -2,22 +2,22 @@
 //! functions.
 
 use super::layout::Layout;
-use super::sources::{is_keyless, newest_key, partition_by, partitioners};
+use super::sources::{is_keyless, listed_keys, newest_key, partition_by, partitioners};
 use super::{Flow, names};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape, Tile};
+use partitura_draw::{Colour, Ink, Label, PathData, Point, Rect, Shape};
 use partitura_engine::base::KeyId;
 use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_format::{grouped, shortened, time_up};
+use partitura_format::{counted, grouped, joined, shortened_among, time_up};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::derived::milestone::MilestoneStep;
 use partitura_run::derived::projections::traffic::{NamedRecord, Routes};
 use partitura_run::time::legs::{Leg, Stop};
 
 const MIN_LETTERS: usize = 5;
-const MAX_LETTERS: usize = 20;
+const MAX_LETTERS: usize = 22;
 /// The width of the arrow between two steps, and the padding of the key and the partition.
 const ARROW_WIDTH: f64 = 13.0;
 const PADDING: f64 = 5.0;
@@ -27,6 +27,8 @@ const PADDING: f64 = 5.0;
 pub(super) struct HashChain {
     colour: Colour,
     key: String,
+    /// The keys that a shortened `key` must not be taken for, in the same notation.
+    alike: Vec<String>,
     /// The variants of each step between the key and the partition, the longest first.
     steps: Vec<Vec<String>>,
     partition: String,
@@ -58,7 +60,7 @@ pub(super) fn line_height(sheet: &Sheet) -> f64 {
 }
 
 /// Returns the lines that show the steps from a key to its partition (chains): usually one, or two to compare two
-/// salted records or two partitioners.
+/// salted records or two partitioners. On the stage, the second adds up the counts of a split key.
 pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     let choices = sheet.request.choices;
     let is_wanted = flow.has_keys && sheet.style.details.has(Detail::Hash);
@@ -89,6 +91,7 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
         let colour = id.map_or(Colour::NONE, |id| palette.colour(id));
         let shown = id.map_or(Revealed::Remainder, |id| revealed(sheet, id));
         for mut chain in classes.iter().filter_map(|class| chain(flow, class, key, colour)) {
+            chain.alike = alike_keys(sheet, flow, key, id);
             if shown < Revealed::Remainder {
                 chain.steps.truncate(usize::from(shown == Revealed::Hash));
                 "?".clone_into(&mut chain.partition);
@@ -115,10 +118,12 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
             } else {
                 line(0)
             },
+            alike: Vec::new(),
             steps: Vec::new(),
             partition: line(1),
         });
     }
+    chains.extend(partial_counts(sheet, flow));
 
     // The partition may be the answer to the open question.
     if sheet.style.hides_results {
@@ -129,6 +134,55 @@ pub(super) fn chains(sheet: &mut Sheet, flow: &Flow) -> Vec<HashChain> {
     }
     chains.dedup();
     chains
+}
+
+fn quoted(key: &str) -> String {
+    format!("\"{key}\"")
+}
+
+/// Returns the keys that `key` must differ from when it is shortened: the others in the picture, and its other salts.
+fn alike_keys(sheet: &Sheet, flow: &Flow, key: &str, id: Option<KeyId>) -> Vec<String> {
+    if key.chars().count() <= MIN_LETTERS {
+        return Vec::new();
+    }
+    let mut keys = Vec::from_iter(listed_keys(sheet, flow).into_iter().map(quoted));
+    let rule = sheet.focus.key_rule();
+    if let Some(id) = id.filter(|_| rule.keys_per_subject() <= Routes::PARTS) {
+        let subject = sheet.shown.palette.text(sheet.focus.dictionary().plain(id));
+        keys.extend(rule.salted_keys(subject).iter().map(|salted| quoted(salted)));
+    }
+    keys
+}
+
+/// Returns the line that adds up the partial counts of the stage's chosen key, if that is split.
+fn partial_counts(sheet: &Sheet, flow: &Flow) -> Option<HashChain> {
+    /// More numbers than these fit into no picture.
+    const MAX_LISTED: u32 = 12;
+    let subject = flow.chosen_key(sheet)?;
+    let name = sheet.shown.palette.text(subject);
+    if !sheet.focus.key_rule().of_subject(name).spreads() {
+        return None;
+    }
+    let reads = sheet.focus.reads();
+    let (total, parts) = reads.total_about(subject);
+    let mut variants = Vec::new();
+    if (1..=MAX_LISTED).contains(&parts) {
+        let mut counts = Vec::from_iter(reads.partial_counts(subject).map(|part| part.count));
+        let before_split = total - counts.iter().sum::<u64>();
+        if before_split > 0 {
+            counts.insert(0, before_split);
+        }
+        let sum = joined(counts.into_iter().map(grouped), " + ");
+        variants = vec![format!("partial counts: {sum}"), sum];
+    }
+    variants.push(counted(parts.into(), "partial count"));
+    Some(HashChain {
+        colour: sheet.shown.palette.colour(subject),
+        key: name.to_owned(),
+        alike: Vec::from_iter(listed_keys(sheet, flow).into_iter().map(str::to_owned)),
+        steps: vec![variants],
+        partition: format!("total {}", grouped(total)),
+    })
 }
 
 /// Returns the keys whose hashing is shown: those of the named records, else of the first highlighted subject, else of
@@ -154,12 +208,8 @@ fn keys_to_explain(sheet: &mut Sheet, flow: &Flow) -> Vec<KeyId> {
     }
 
     // A salted subject shows its salted keys in turn.
-    let chosen = flow.load.as_ref().and_then(|load| {
-        let key = load.named.get(sheet.style.stage_key).or(load.named.last())?;
-        sheet.focus.dictionary().find_key(&key.name)
-    });
     let first = sheet.highlighted_keys.first().or(sheet.focus.known_keys().first());
-    let Some(subject) = chosen.or(first.copied()) else {
+    let Some(subject) = flow.chosen_key(sheet).or(first.copied()) else {
         return Vec::new();
     };
     let routes_of_subject = || routes().filter(|route| route.subject == Some(subject));
@@ -246,7 +296,8 @@ fn chain(flow: &Flow, class: &PartitionerClass, key: &str, colour: Colour) -> Op
     };
     Some(HashChain {
         colour,
-        key: format!("\"{}\"", shortened(key, MAX_LETTERS)),
+        key: quoted(key),
+        alike: Vec::new(),
         steps: vec![
             // Each step has its variants, the longest first. If the line is too long, all steps take their next
             // variant together. `named_hash` is repeated so that the algorithm's name is the last thing to go.
@@ -305,29 +356,28 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, chains: &[HashChain]) {
     sheet.hotspot("flow-hash".to_owned(), frame, description, click);
 }
 
-/// Returns the width of a step. A typed key may have only wide letters.
-fn width_of(label: &Label) -> f64 {
-    let as_key = Tile::width_for(&label.text, label.size);
-    label
-        .width()
-        .max(if label.text.starts_with('"') { as_key } else { 0.0 })
-}
-
 /// Adds the shapes of a chain to `shapes`, and returns the x at which it ends.
 fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Shape>) -> f64 {
     /// The most variants that a step has.
     const LEVELS: usize = 4;
     let y = line.centre().y;
+    let alike = Vec::from_iter(chain.alike.iter().map(String::as_str));
+    let key_within = |letters: usize| shortened_among(&chain.key, &alike, letters);
     // Returns the labels with each step's variant `level`, where 0 is the longest. The first and the last are bold.
     let labels_at = |level: usize| {
         let texts = chain.texts(level);
         let is_end = |index: usize| index == 0 || index + 1 == texts.len();
         let label = |(index, text): (usize, &&str)| sheet.text(0.0, y, Ink::Text, *text).strong_if(is_end(index));
-        Vec::from_iter(texts.iter().enumerate().map(label))
+        let mut labels = Vec::from_iter(texts.iter().enumerate().map(label));
+        // A chain without steps has a rule in the place of its key.
+        if !chain.steps.is_empty() || chain.key.starts_with('"') {
+            labels[0].text = key_within(MAX_LETTERS);
+        }
+        labels
     };
     // The number of pixels by which the chain is too long. The key and the partition are padded on both sides.
     let overflow = |labels: &[Label]| {
-        let texts: f64 = labels.iter().map(width_of).sum();
+        let texts: f64 = labels.iter().map(Label::width).sum();
         texts + 4.0 * PADDING + ARROW_WIDTH * (labels.len() - 1) as f64 - line.w
     };
 
@@ -336,10 +386,9 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
         .map(labels_at)
         .find(|labels| overflow(labels) <= 0.0)
         .unwrap_or_else(|| labels_at(LEVELS));
-    let key = labels[0].text.clone();
-    for letters in (MIN_LETTERS..key.chars().count()).rev() {
+    for letters in (MIN_LETTERS..labels[0].text.chars().count()).rev() {
         if overflow(&labels) > 0.0 {
-            labels[0].text = shortened(&key, letters);
+            labels[0].text = key_within(letters);
         }
     }
 
@@ -352,7 +401,7 @@ fn draw_chain(sheet: &Sheet, chain: &HashChain, line: Rect, shapes: &mut Vec<Sha
             x += ARROW_WIDTH;
         }
         // The key and the partition, which are bold, stand on the colour of the key.
-        let width = width_of(&label) + if label.strong { 2.0 * PADDING } else { 0.0 };
+        let width = label.width() + if label.strong { 2.0 * PADDING } else { 0.0 };
         if label.strong {
             shapes.push(Ink::Key(chain.colour).fill().rect(Rect { x, w: width, ..line }, 6.0));
             label.ink = Ink::OnKey;

@@ -12,6 +12,8 @@ use partitura_run::controls::stage::StageTab;
 use partitura_run::derived::symptom::{Symptom, SymptomArea};
 
 const GAP: f64 = 6.0;
+/// The space between a name and the edge of its field.
+const NAME_GAP: f64 = 4.0;
 
 /// The heading of a column.
 struct Head {
@@ -58,12 +60,19 @@ impl Head {
             name.text.clear();
         }
 
-        let mut right = self.left + kind.width() + name.width();
+        let mut right = if name.text.is_empty() {
+            kind.bounds()
+        } else {
+            name.bounds()
+        }
+        .right();
         let field = self.field.filter(|_| sheet.has_name_fields());
         let has_field = field.is_some();
         if let Some(slot) = field {
-            let field = sheet.name_slot(slot, self.left + kind.width(), y, self.right);
-            name = name.fit(field.w - GAP);
+            let x = kind.bounds().right() + NAME_GAP;
+            let field = sheet.name_slot(slot, &self.name, x, y, self.right);
+            name = name.text(&self.name).fit(field.right() - x - NAME_GAP);
+            name.at.x = x;
             right = field.right();
         }
         // `leads` is the view that a click opens. The preview on the start page has no such links.

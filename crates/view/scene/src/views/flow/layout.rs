@@ -63,14 +63,14 @@ impl Spacing {
         fan_share: 0.06,
         trunk: 8.0,
         lines_share: 0.03,
-        card_ems: 6.0,
+        card_ems: 6.2,
         card_beside_output_ems: 3.2,
         rail: 7.0,
     };
     const WIDE: Self = Self {
         margin: 16.0,
         max_keys_share: 0.14,
-        split_share: 0.065,
+        split_share: 0.08,
         gate: 30.0,
         fan_share: 0.07,
         trunk: 16.0,
@@ -135,7 +135,9 @@ impl Layout {
         // Side topics are the retry topics and the DLQ. Their rows are below those of the partitions.
         let all_rows = flow.view.partitions.len() + side_topics.len();
         // The top line has only the headings if keys are drawn, and otherwise also the producers' card.
-        let head_height = if flow.has_keys {
+        let head_height = if flow.has_keys && sheet.has_name_fields() {
+            1.5 * sheet.font + 3.0
+        } else if flow.has_keys {
             sheet.font + 3.0
         } else {
             let has_tall_card = height >= EMS_FOR_TALL_CARD * sheet.font * all_rows as f64;
@@ -273,8 +275,9 @@ impl Layout {
             let gate_x = keys.right() + spacing.split_share * width * if is_compound { 1.4 } else { 1.0 };
             let gate = Rect {
                 x: gate_x,
+                y: keys.y - top_margin,
                 w: if has_digits { DIGITS_EMS * font } else { spacing.gate },
-                ..keys
+                h: keys.h + top_margin,
             };
             (keys, gate, gate.right() + spacing.fan_share * width)
         } else {

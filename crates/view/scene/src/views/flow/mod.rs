@@ -25,7 +25,7 @@ use layout::{Layout, Parts};
 use output::Output;
 use partitura_draw::Squares;
 use partitura_engine::apps::application::NeverRead;
-use partitura_engine::base::TopicId;
+use partitura_engine::base::{KeyId, TopicId};
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, ViewId};
@@ -33,6 +33,7 @@ use partitura_run::controls::stage::{KeyLoad, StageTab};
 use partitura_run::derived::projections::system::Party;
 use partitura_run::derived::projections::traffic::Traffic;
 use partitura_run::derived::symptom::Symptoms;
+use scale::Scale;
 use std::rc::Rc;
 
 /// With more partitions or groups than these, only the shown group is drawn.
@@ -142,6 +143,13 @@ impl<'r> Flow<'r> {
         }
     }
 
+    /// The key that the user has chosen on the stage.
+    fn chosen_key(&self, sheet: &Sheet) -> Option<KeyId> {
+        let named = &self.load.as_ref()?.named;
+        let key = named.get(sheet.style.stage_key).or(named.last())?;
+        sheet.focus.dictionary().find_key(&key.name)
+    }
+
     /// The number of records that wait for a blocked `send()`.
     fn send_backlog(&self) -> u64 {
         self.view.producers.iter().map(|producer| producer.backlog).sum()
@@ -187,7 +195,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
         has_squares: scale::has_squares(sheet, &flow, &side_topics),
     };
     let layout = Layout::new(sheet, &flow, &parts, &side_topics);
-    sheet.squares = Some(layout.scale.map_or(SMALL_SQUARES, |scale| scale.squares));
+    sheet.squares = Some(layout.scale.map_or(SMALL_SQUARES, Scale::travelling));
     sheet.follows_each_record &= layout.scale.is_none();
     let rows = partitions::lay_out(sheet, &flow, &layout);
     let cards = consumers::lay_out(sheet, &flow, &layout);

@@ -10,6 +10,7 @@ use partitura_draw::{Rect, Squares, Strip};
 use partitura_engine::base::{Offset, OffsetSpan};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::{Detail, ViewId};
+use partitura_run::controls::stage::StageTab;
 use std::ops::Range;
 
 /// The longest backlog that tiles can show, and the most tiles that may scroll by in a second on the screen.
@@ -34,6 +35,8 @@ pub(super) const PADDING: f64 = 3.0;
 #[derive(Clone, Copy)]
 pub(super) struct Scale {
     pub(super) squares: Squares,
+    /// The records for which one square travels. Unlike those of a square at rest, they do not grow with the backlog.
+    travelling_records: u64,
     /// The width of a strip, and of its part right of the cursor.
     width: f64,
     room: f64,
@@ -73,7 +76,11 @@ pub(super) fn has_squares(sheet: &mut Sheet, flow: &Flow, side_topics: &[SideTop
     let configured = f64::from(sheet.focus.rate().max(sheet.run.coming_rate())) / partitions.len() as f64;
     let measured = partitions.iter().map(|partition| partition.sent_per_s / 2).max();
     let per_s = configured.max(measured.unwrap_or(0).into());
-    let backlog = longest_backlog(sheet, flow, side_topics);
+    // On the tab *Consumers*, a crash, a replay and a new group each make a backlog, and their records must stay countable.
+    let backlog = match sheet.style.stage_tab {
+        Some(StageTab::Consumers) => 0,
+        _ => longest_backlog(sheet, flow, side_topics),
+    };
     outgrows_tiles(sheet, "topic", backlog, per_s)
 }
 
@@ -93,7 +100,7 @@ fn space_in_lesson(sheet: &Sheet, side_topics: usize) -> (f64, f64) {
         steps.any(|step| details.iter().any(|detail| step.details.has(*detail)))
     };
     // The shares of the picture's width are measured from the layout.
-    let keys_share = if draws_any(&[Keys, Hash]) { 0.2 } else { 0.0 };
+    let keys_share = if draws_any(&[Keys, Hash]) { 0.22 } else { 0.0 };
     let output_share = if draws_any(&[Effects, Order, Service, Sum]) {
         0.15
     } else {
@@ -137,17 +144,33 @@ impl Scale {
         } else {
             f64::from(sheet.focus.rate()) * sheet.speed
         };
+        while per_s / squares.records as f64 > MAX_SQUARES_PER_S {
+            squares.records *= STEP;
+        }
+        let travelling_records = sheet
+            .state
+            .highest("records per travelling square", squares.records as f64) as u64;
+
         let backlog = longest_backlog(sheet, flow, side_topics);
         squares.records = sheet.state.highest("records per square", squares.records as f64) as u64;
-        while backlog > squares.capacity(room) || per_s / squares.records as f64 > MAX_SQUARES_PER_S {
+        while backlog > squares.capacity(room) {
             squares.records *= STEP;
         }
         sheet.state.highest("records per square", squares.records as f64);
         Self {
             squares,
+            travelling_records,
             width,
             room,
             tile: (1.8 * sheet.font).min(squares.height()).max(1.1 * sheet.font),
+        }
+    }
+
+    /// Returns the squares that travel to and from the strips.
+    pub(super) fn travelling(self) -> Squares {
+        Squares {
+            records: self.travelling_records,
+            ..self.squares
         }
     }
 

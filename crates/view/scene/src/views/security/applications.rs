@@ -2,7 +2,7 @@
 
 use super::layout::{ApplicationRow, SecurityLayout};
 use super::model::{Application, ApplicationRole};
-use crate::drawing::{Click, ConsumerLook, ProducerCard, Sheet};
+use crate::drawing::{CaptionStyle, Click, ConsumerLook, ProducerCard, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_draw::symbols::striped_records;
@@ -65,8 +65,8 @@ pub(super) fn draw(sheet: &mut Sheet, application: &Application, row: &Applicati
         }
         y += 1.5 * layout.line;
     }
-    shapes.extend(exception(sheet, application, row, layout));
     sheet.layer(&application.name, shapes);
+    draw_exception(sheet, application, row, layout);
     sheet.keep_clear(rect);
     // The card stands for a particular consumer only if the application has no other.
     if let [NodeId::Consumer(number)] = application.nodes[..] {
@@ -110,14 +110,9 @@ fn counts(sheet: &Sheet, application: &Application) -> Vec<(u64, &'static str, I
 }
 
 /// Draws the application's latest exception above its row. A click shows the cause.
-fn exception(
-    sheet: &mut Sheet,
-    application: &Application,
-    row: &ApplicationRow,
-    layout: &SecurityLayout,
-) -> Vec<Shape> {
+fn draw_exception(sheet: &mut Sheet, application: &Application, row: &ApplicationRow, layout: &SecurityLayout) {
     let (Some((event, text)), Some(lane)) = (application.exception, row.lanes.first()) else {
-        return Vec::new();
+        return;
     };
     let y = lane.resource.y - 0.5 * layout.line + 1.0;
     // The text is the name of the exception, which a colon and details may follow.
@@ -130,5 +125,5 @@ fn exception(
     sheet.say(format!("They get {text}."));
     let id = format!("exception-{}", application.name);
     sheet.hotspot(id, frame, format!("{text}. Why?"), Click::on(Target::Cause(event)));
-    vec![Ink::Paper.fill().rect(frame, 4.0), Shape::Text(label)]
+    sheet.caption(CaptionStyle::On(Ink::Paper, None), [label]);
 }

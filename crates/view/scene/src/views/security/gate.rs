@@ -65,7 +65,9 @@ pub(super) fn draw_verdicts(
     }
     for ((index, permission), lane) in application.permissions.iter().zip(&row.lanes) {
         let is_refused = application.closed == Some(Gate::Acl);
-        shapes.extend(permission_badge(sheet, permission, is_refused, lane.badge));
+        // The records pass behind the badges.
+        let badge = permission_badge(sheet, permission, is_refused, lane.badge);
+        sheet.drawing.labels.extend(badge);
         let description = capitalised(&permission.sentence()) + ".";
         sheet.say(description.clone());
         sheet.keep_clear(lane.badge);
@@ -86,7 +88,7 @@ fn permission_badge(sheet: &Sheet, permission: &PermissionStatus, is_refused: bo
     let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!permission.is_held);
     let label = sheet.text(rect.centre().x, rect.centre().y, ink, permission.acl.operation.name());
     let mut shapes = vec![frame.rect(rect, 6.0), Shape::Text(label.strong().middle().fit(rect.w))];
-    let corner = Point::new(rect.right() - 3.0, rect.y);
+    let corner = Point::new(rect.right() - 1.0, rect.y + 2.0);
     let radius = 0.55 * sheet.font;
     shapes.extend(match (permission.is_held, &permission.deny) {
         (true, _) => tick_symbol(corner, radius),

@@ -96,7 +96,8 @@ fn draw_window(sheet: &mut Sheet, records: &WindowRecords, row: &WindowRow, layo
             count,
         )
         .strong();
-        shapes.push(if is_shut { Ink::Text } else { Ink::Soft }.text(label.fit(0.7 * rect.w)));
+        let ink = if is_shut { Ink::Text } else { Ink::Soft };
+        shapes.extend(Ink::Paper.behind(label.fit(0.7 * rect.w).ink(ink)));
     }
     sheet.layer(id.clone(), shapes);
     sheet.keep_clear(rect);
@@ -153,7 +154,7 @@ fn bars(axis: &Axis, window: &Window, row: &WindowRow, layout: &RowLayout, font:
             size,
             ink,
         ));
-        let label = text_at(closes + size + 6.0, y + layout.bar / 2.0, font, "grace ends");
+        let label = text_at(closes + size + 12.0, y + layout.bar / 2.0, font, "grace ends");
         let bounds = label.bounds();
         // The label must fit the line of the bar, end before the next window does, and lie ahead of the stream time.
         let size_us = window.end - window.start;
@@ -200,7 +201,10 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
             let bounds = label.bounds();
             bounds.x > 0.0 && bounds.right() < width
         });
-        shapes.extend(free.map(|label| Ink::Focus.text(label)));
+        shapes.extend(
+            free.into_iter()
+                .flat_map(|label| Ink::Paper.behind(label.ink(Ink::Focus))),
+        );
     }
 
     let time = row
@@ -217,7 +221,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &WindowRow, index: usiz
     let hotspot = sheet.hotspot(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
     hotspot.value = Some(row.late);
     // The title gets a background, because the trail of a late record can cross it.
-    shapes.extend([Ink::Paper.fill().rect(title.bounds(), 0.0), Ink::Text.text(title)]);
+    shapes.extend(Ink::Paper.behind(title));
     sheet.layer(format!("stream-time-{index}"), shapes);
 }
 

@@ -7,6 +7,7 @@ use crate::views::brokers::partition::PartitionRow;
 use crate::views::brokers::replica::Replica;
 use crate::views::brokers::role::Role;
 use partitura_draw::{Ink, Label, Point, Rect, Shape, symbols, text_at};
+use partitura_engine::base::BrokerId;
 use partitura_format::percent_rounded;
 use partitura_lesson::Detail;
 
@@ -132,6 +133,16 @@ fn labels(sheet: &Sheet, row: &PartitionRow, replica: &Replica, layout: &CellLay
     let blank = text_at(header.right(), crown.y, (font - 3.0).max(sheet.min_font), "").end();
     let note = note.and_then(|(ink, variants)| blank.ink(ink).fitting(&variants, space));
     role.into_iter().chain(note).collect()
+}
+
+/// Whether a replica's role is written where a crown would be.
+pub(super) fn covers_crown(sheet: &Sheet, row: &PartitionRow, broker: BrokerId, cell: Rect) -> bool {
+    let layout = CellLayout::new(cell);
+    let (crown, _) = layout.crown;
+    let replicas = Replica::all(sheet, row);
+    let own = replicas.iter().filter(|replica| replica.broker.id == broker);
+    own.flat_map(|replica| labels(sheet, row, replica, &layout))
+        .any(|label| label.bounds().x < crown.x)
 }
 
 /// Whether the replica keeps the crown of a partition that has no leader.

@@ -1,7 +1,7 @@
 //! The crown that marks a partition's leader. After a leader change, an arrow shows where it came from.
 
 use super::Cluster;
-use super::cell::CellLayout;
+use super::cell::{CellLayout, covers_crown};
 use crate::drawing::Sheet;
 use crate::views::brokers::partition::PartitionRow;
 use crate::views::brokers::role::Role;
@@ -55,7 +55,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
                 let start = Point::new(card.centre().x, card.bottom());
                 Course::Vertical(start, Point::new(centre.x, centre.y - ARROW_OFFSET_SHARE * slot.width))
             }
-            _ => handover(&old_slot, &slot, cluster.grid.gap()),
+            _ => handover(&old_slot, &slot, cluster.grid.gap(), sheet.font),
         };
         shapes.push(arrow(sheet, course, slot.width));
         // A deposed leader still believes that it leads.
@@ -64,7 +64,9 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &PartitionRow) -> Option<Ve
         } else {
             CrownState::Former
         };
-        shapes.push(crown(old_slot.centre, slot.width, state));
+        if !covers_crown(sheet, row, former, cluster.cell(row, former)?) {
+            shapes.push(crown(old_slot.centre, slot.width, state));
+        }
     }
 
     // An absent leader is one that is elected, but whose broker does not answer.
@@ -97,12 +99,15 @@ impl CrownSlot {
 }
 
 /// Returns an arc from the old leader's crown to the new one's. It rises into the gap above the row, which is `row_gap`
-/// pixels high.
-fn handover(from: &CrownSlot, to: &CrownSlot, row_gap: f64) -> Course {
+/// pixels high. It begins above the role's text, whose size is `font`.
+fn handover(from: &CrownSlot, to: &CrownSlot, row_gap: f64, font: f64) -> Course {
     let width = to.width;
     let direction = (to.centre.x - from.centre.x).signum();
     let offset = width * ARROW_OFFSET_SHARE;
-    let start = Point::new(from.centre.x + direction * offset, from.centre.y - offset);
+    let start = Point::new(
+        from.centre.x + direction * offset,
+        from.centre.y - offset.max(0.6 * font),
+    );
     let end = Point::new(to.centre.x - direction * offset, to.centre.y - offset);
     let max_rise = MAX_RISE_IN_GAP * row_gap + MAX_RISE_IN_CELL * width;
     Course::Arc(start, end, (ARROW_RISE_SHARE * width).min(max_rise))

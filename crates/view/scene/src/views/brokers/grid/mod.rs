@@ -114,8 +114,8 @@ pub(super) fn draw<'v>(
     versions::draw(sheet, &cluster);
     controller::draw_cuts(sheet, &cluster);
     producers::draw_barriers(sheet, &cluster);
-    rows::draw_badges(sheet, &cluster);
     crown::draw(sheet, &cluster);
+    rows::draw_badges(sheet, &cluster);
 
     // A badge names the worst symptom outside the grid, such as a network fault. A close-up has none, because it shows
     // only what its lesson step is about.

@@ -111,9 +111,9 @@ fn draw_name(sheet: &mut Sheet, stack: &Stack, mut x: f64, is_opened: bool) -> f
     // The topic's name is left out if the text would take more than half of the remaining width.
     let mut names = [format!("{} P{index}", sheet.focus.topic().name), format!("P{index}")];
     if sheet.has_name_fields() {
-        let field = sheet.name_slot(Slot::TopicName, x, y, head.right());
+        let field = sheet.name_slot(Slot::TopicName, &sheet.focus.topic().name, x, y, head.right());
         let topic = sheet.text(x, y, Ink::Soft, &sheet.focus.topic().name).strong();
-        sheet.layer("topic", vec![Shape::Text(topic.fit(field.right() - x))]);
+        sheet.layer("topic", vec![Shape::Text(topic.fit(field.right() - x - 4.0))]);
         x = field.right() + GAP;
         names[0] = names[1].clone();
     }

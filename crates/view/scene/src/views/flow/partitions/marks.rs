@@ -10,6 +10,7 @@ use crate::views::flow::{Flow, axis};
 use partitura_draw::symbols::commit_mark;
 use partitura_draw::{Ink, Label, PathData, Rect, Shape};
 use partitura_engine::base::Offset;
+use partitura_engine::observe::PartitionView;
 use partitura_format::grouped;
 use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::derived::symptom::{Symptom, SymptomKind};
@@ -79,6 +80,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
         name_symptom(sheet, flow, row);
     }
 
+    let is_out_of_sight = |other: &PartitionView| other.progress.next.is_some_and(|next| !row.strip.shows(next.0));
     // In reverse, so that the shown group's cursor lies on top.
     for line in lines.iter().filter(|line| line.partition == row.partition.index).rev() {
         let ink = if line.group == 0 {
@@ -89,7 +91,7 @@ pub(super) fn draw(sheet: &mut Sheet, flow: &Flow, row: &Row, lines: &[Line], is
         shapes.push(line.line.cursor(ink));
         // The large number is the lag of the shown group. Each other group has its own on its line.
         let partition = flow.groups[line.group].view.partitions.get(usize::from(line.partition));
-        if let Some(partition) = partition.filter(|_| has_squares && line.group > 0) {
+        if let Some(partition) = partition.filter(|other| line.group > 0 && (has_squares || is_out_of_sight(other))) {
             let y = row.bounds.line_y(line.group, row.cursors.len());
             let text = format!("lag {}", grouped(partition.progress.waiting));
             let label = sheet.text(row.strip.rect.right(), y, Ink::Soft, text);

@@ -60,6 +60,12 @@ pub(super) fn draw_results(
 ) {
     let classes = partitioners(sheet, flow);
     let is_salt_hashed = SaltProgress::new(sheet).is_hashed;
+    let (chosen, font) = (flow.chosen_key(sheet), sheet.font);
+    // On the stage, only the chosen key shows its hash, and only where no other ribbon would cross the digits.
+    let shows_digits = |result: &HashResult, ribbon: &Ribbon| {
+        let is_apart = sources[ribbon.source].keys().len() == 1 || keys.salt_pitch >= 2.0 * font;
+        flow.load.is_none() || (chosen == Some(result.subject) && is_apart)
+    };
     let mut discs = Vec::new();
     for ribbon in &ribbons.all {
         let has_space = sources[ribbon.source].keys().len() == 1 || keys.salt_pitch >= 2.0 * disc_radius(sheet);
@@ -77,7 +83,7 @@ pub(super) fn draw_results(
         }
         if let Some(milestone) = held_at(sheet, result.subject, ribbon.key) {
             write_beside_tile(sheet, ribbon, step_text(flow, layout, milestone, result));
-        } else if layout.has_digits && revealed >= Revealed::Hash {
+        } else if layout.has_digits && revealed >= Revealed::Hash && shows_digits(&result, ribbon) {
             write_digits(sheet, layout, ribbon, result);
         }
     }

@@ -23,7 +23,7 @@ use tiny_sort::stable::sort;
 
 /// The space beside the name of a key, on both sides together, and the most height of its box, in multiples of the font
 /// size.
-const PADDING_EMS: f64 = 0.5;
+const PADDING_EMS: f64 = 0.9;
 const BOX_EMS: f64 = 1.7;
 /// The share of a key's slot that its name takes. The style sheet of the stage has the same.
 const NAME_SHARE: f64 = 0.42;
@@ -57,14 +57,25 @@ pub(in crate::views::flow) fn has_sliders(sheet: &Sheet, flow: &Flow) -> bool {
     flow.load.is_some() && sheet.has_controls(StageTab::Keys)
 }
 
+/// Returns the names of the keys that can have a row.
+pub(in crate::views::flow) fn listed_keys<'a>(sheet: &Sheet<'a>, flow: &'a Flow) -> Vec<&'a str> {
+    let palette = &sheet.shown.palette;
+    match &flow.load {
+        Some(load) => load.named.iter().map(|key| &*key.name).collect(),
+        None => Vec::from_iter(
+            sheet
+                .focus
+                .known_keys()
+                .iter()
+                .take(MAX_KEYS)
+                .map(|key| palette.text(*key)),
+        ),
+    }
+}
+
 /// Returns the width that the names of the keys need.
 pub(in crate::views::flow) fn names_width(sheet: &Sheet, flow: &Flow) -> f64 {
-    let keys = sheet
-        .focus
-        .known_keys()
-        .iter()
-        .take(MAX_KEYS)
-        .map(|key| sheet.shown.palette.text(*key));
+    let keys = listed_keys(sheet, flow).into_iter();
     let labels = producer_labels(sheet, flow);
     let names = keys.chain(labels.iter().map(String::as_str)).chain(["other"]);
     let widths = names.map(|name| sheet.text(0.0, 0.0, Ink::Text, name).strong().width());
@@ -155,7 +166,7 @@ pub(super) fn draw(
         let name = sheet.text(bounds.centre().x, y, ink, &source.name).strong();
         shapes.push(Shape::Text(
             name.middle()
-                .fit_among(bounds.w - 0.8 * PADDING_EMS * sheet.font, &names),
+                .fit_among(bounds.w - 0.5 * PADDING_EMS * sheet.font, &names),
         ));
         sheet.keep_clear(bounds);
         if source.is_producer {
@@ -179,7 +190,7 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
     let rule = sheet.focus.key_rule().of_subject(&source.name);
     let texts = match (band.key, band.moved_from.zip(ribbon.partition), rule) {
         (RouteKey::Part(key), ..) if has_space => {
-            // Where `ad-1|region-3` does not fit, `region-3` or `3` is enough.
+            // Where `ad-1|region-3` does not fit, `region-3` or `3` is enough. A salt keeps its `#`.
             let whole = sheet.shown.palette.text(key);
             let suffix = whole
                 .strip_prefix(&*source.name)
@@ -199,12 +210,15 @@ fn label_ribbon(sheet: &mut Sheet, layout: &Layout, source: &Source, ribbon: &Ri
 
     // The longest text that fits is written left of the hash.
     let y = ribbon.stop().y;
-    let width = layout.gate.x - layout.keys.right();
+    let width = layout.gate.x - layout.keys.right() - 0.9 * sheet.font;
     let colour = source.subject.map(|key| sheet.shown.palette.colour(key));
     let ink = colour.map_or(Ink::Edge, Ink::Key);
-    let labels = texts
-        .into_iter()
-        .map(|text| sheet.text(layout.gate.x - 1.0, y, ink, text).strong().end());
+    let labels = texts.into_iter().map(|text| {
+        sheet
+            .text(layout.gate.x - 0.4 * sheet.font, y, ink, text)
+            .strong()
+            .end()
+    });
     let fitting = Vec::from_iter(labels.filter(|label| label.width() <= width));
     sheet.caption(CaptionStyle::Filled, fitting);
 }

@@ -8,7 +8,7 @@ mod partitioner;
 mod ribbons;
 mod salt;
 
-pub(super) use keys::{has_sliders, names_width};
+pub(super) use keys::{has_sliders, listed_keys, names_width};
 pub(super) use partitioner::{first_partitions, is_keyless, newest_key, partition_by, partition_of, partitioners};
 pub(super) use ribbons::Ribbons;
 

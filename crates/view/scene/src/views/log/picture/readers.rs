@@ -59,7 +59,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.font,
         );
         let hotspot_bounds = labels.iter().fold(card_bounds, |all, label| all.union(&label.bounds()));
-        shapes.extend(labels.into_iter().map(Shape::Text));
+        // The line of a later group passes behind the labels.
+        shapes.extend(labels.into_iter().flat_map(|label| Ink::Paper.behind(label)));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
         sheet.keep_clear(card_bounds);
         sheet.keep_clear(Rect {

@@ -1,10 +1,10 @@
 //! The lane of a log, its producers, and a frame for each of its segments.
 
 use super::layout::PlacedLog;
-use crate::drawing::Sheet;
+use crate::drawing::{CaptionStyle, Sheet};
 use crate::target::Target;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
+use partitura_draw::{Ink, Label, Paint, PathData, Point, Rect, Shape, symbols, text_at};
 
 /// Draws the lane of `log`, with `has_segments` a frame for each segment, and then the producers that write to it.
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
@@ -39,7 +39,7 @@ fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
     let inset = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
     for (frame, (state, label)) in replica.strip.frames.iter().zip(&replica.states) {
         let rect = log.span(frame.columns.clone(), log.lane.inset(inset));
-        let shapes = segment(
+        let (shapes, caption) = frame_and_label(
             Rect {
                 // Leaves a gap before the next frame.
                 w: rect.w - 1.5,
@@ -56,6 +56,8 @@ fn draw_frames(sheet: &mut Sheet, log: &PlacedLog) {
         let first_offset = first_column.map(|column| column.offsets.start);
         let is_deleted = *state == SegmentState::Deleted;
         sheet.layer(format!("segment-{}-{first_offset:?}-{is_deleted}", log.id), shapes);
+        // Cursors and the producers' ribbon pass behind the label.
+        sheet.caption(CaptionStyle::On(Ink::Cell, Some(colours(*state).0)), caption);
     }
 }
 
@@ -82,15 +84,28 @@ fn producers(sheet: &mut Sheet, log: &PlacedLog) -> Vec<Shape> {
     shapes
 }
 
-/// Draws the frame of a segment with its label. A closed segment gets a ring for its remaining retention time.
+/// Draws the frame of a segment with its label.
 pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -> Vec<Shape> {
-    let (background, ink) = match state {
+    let (mut shapes, label) = frame_and_label(rect, state, label, font);
+    shapes.extend(label.map(Shape::Text));
+    shapes
+}
+
+/// Returns the background of a segment, and the colour of its edge and its label.
+fn colours(state: SegmentState) -> (Paint, Ink) {
+    match state {
         SegmentState::Active => (Ink::Panel.fill(), Ink::Text),
         SegmentState::Expired | SegmentState::Dirty => (Ink::Warn.fill().faded(0.14), Ink::Warn),
         SegmentState::Clean | SegmentState::Remote => (Ink::Ok.fill().faded(0.1), Ink::Ok),
         SegmentState::Deleted => (Ink::Paper.fill(), Ink::Soft),
         SegmentState::Many | SegmentState::Closed(_) => (Ink::Lead.fill(), Ink::Soft),
-    };
+    }
+}
+
+/// Returns the frame of a segment, and its label if that fits. A closed segment gets a ring for its remaining retention
+/// time.
+fn frame_and_label(rect: Rect, state: SegmentState, label: &str, font: f64) -> (Vec<Shape>, Option<Label>) {
+    let (background, ink) = colours(state);
     let edge = ink.stroke(1.2).dashed_if(state == SegmentState::Deleted);
     let mut shapes = vec![background.rect(rect, 6.0), edge.rect(rect, 6.0)];
 
@@ -110,10 +125,5 @@ pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -
     // A narrow frame has space only for `7 s` of `7 s left`.
     let variants = [label, label.trim_end_matches(" left")].map(str::to_owned);
     let label = text_at(label_start.x, label_start.y, font, "").ink(ink);
-    shapes.extend(
-        label
-            .fitting(&variants, rect.right() - label_start.x + 1.0)
-            .map(Shape::Text),
-    );
-    shapes
+    (shapes, label.fitting(&variants, rect.right() - label_start.x - 3.0))
 }

@@ -1,7 +1,7 @@
 //! A bracket above each transaction or batch.
 
 use super::layout::PlacedLog;
-use crate::drawing::Sheet;
+use crate::drawing::{CaptionStyle, Sheet};
 use crate::views::log::brackets::{Bracket, BracketOutcome};
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_lesson::IntendedSymptom;
@@ -66,7 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         // No bracket follows an open one in its row, so the label can use the rest of the row.
         let max_width = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
         if label.width() <= max_width {
-            shapes.push(ink.text(label));
+            sheet.caption(CaptionStyle::On(Ink::Paper, None), [label.ink(ink)]);
         }
         // The labels of a lesson step must not cover the top line of the bracket.
         sheet.keep_clear(Rect { h: 3.0, ..rect });

@@ -124,8 +124,10 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         column.caption(sheet, label.ink(Ink::Bad), &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
+    // A step's ring around this then lies on the frame, and not on the record beside it.
+    let within_frame = around(tail_bounds.centre(), (tail_bounds.w - 6.0).max(4.0), tail_bounds.h);
     let description = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));
-    sheet.part(&part_name(origin, "tail"), tail_bounds, description, Click::NOTHING);
+    sheet.part(&part_name(origin, "tail"), within_frame, description, Click::NOTHING);
 }
 
 /// Draws the records that MirrorMaker has fetched and not written yet, on their way to the remote log.

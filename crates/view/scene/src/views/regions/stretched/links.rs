@@ -37,8 +37,11 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             .sites
             .iter()
             .chain([&layout.producer])
-            .all(|rect| !rect.overlaps(&label.bounds()));
-        sheet.caption(CaptionStyle::Plain, is_free.then(|| label.ink(Ink::Soft)));
+            .all(|rect| !rect.inset(-layout.ground).overlaps(&label.painted_bounds()));
+        sheet.caption(
+            CaptionStyle::On(Ink::Paper, None),
+            is_free.then(|| label.ink(Ink::Soft)),
+        );
         let [one, other] = [one, other].map(|index| model.sites[index].rack);
         sheet.say(format!("The racks {one} and {other} are {latency} apart."));
     }
