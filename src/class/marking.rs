@@ -179,7 +179,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             }
             if !marking.submissions.is_empty() {
                 <h2 aria-live="polite" data-testid="marked">{ status }</h2>
-                { note("• a guess, ✓ met, ✗ not met, – no answer. A wrong guess counts like a right one.") }
+                { note("● a right guess, ○ a wrong one, ✓ met, ✗ not met, – no answer. A wrong guess counts like a right one.") }
                 { note("The numbers are those of the questions and requirements below, where you see the common mistakes.") }
                 { note("Click a framed ✗ to play the first run that has failed, without the name.") }
                 { super::sheet::view(&context, marking, class.hides_names) }

@@ -79,7 +79,8 @@ impl Mark {
             Self::Missing => "–",
             Self::Waiting => "…",
             Self::Right => "✓",
-            Self::Guess(_) => "•",
+            Self::Guess(None) => "●",
+            Self::Guess(Some(_)) => "○",
             Self::Wrong(_) | Self::Failed(_) => "✗",
         }
     }

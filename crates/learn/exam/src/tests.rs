@@ -188,7 +188,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     };
     assert_eq!(
         [0, 1, 2, 3, 4].map(signs),
-        ["•✓✓✓✓✓✓✓", "•✓✗✓✓✓✓✓", "•✓✗✓✓✓✓✓", "––––––––", "•✓✓✓✓✓✓✗"]
+        ["●✓✓✓✓✓✓✓", "○✓✗✓✓✓✓✓", "○✓✗✓✓✓✓✓", "––––––––", "○✓✓✓✓✓✓✗"]
     );
     assert_eq!(
         sheet.columns[0].summary(),

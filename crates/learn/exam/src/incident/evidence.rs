@@ -170,9 +170,9 @@ fn database(readings: &Readings) -> Evidence {
         before: total.before - waiting.before,
         now: total.now - waiting.now,
     };
-    // The database's utilization is that of its lock. No incident has a lock before its fault, so it was 0 % then.
+    // No incident has a lock before its fault, so none was held then.
     let lock = [
-        "Utilization of the database",
+        "Its busiest lock is held",
         "0 %",
         &format!("{} %", readings.lock_percent),
     ];
