@@ -25,6 +25,7 @@ fn a_failed_record_that_its_consumer_has_dropped_blocks_nothing() {
     for case in [
         include_str!("../../../tests/cases/workers-give-back-a-failing-record.toml"),
         include_str!("../../../tests/cases/failure-in-a-revoked-partition.toml"),
+        include_str!("../../../tests/cases/a-deleted-record-held-twice.toml"),
     ] {
         assert_eq!(check(Scenario::parse(case).unwrap(), report).mismatches, [""; 0]);
     }

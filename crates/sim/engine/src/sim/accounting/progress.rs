@@ -63,15 +63,18 @@ impl<'w> Focus<'w> {
     pub(crate) fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
         let reset_to = self.downstreams[self.group].handled.reset_to(id);
         let coordinator = self.group_named(group).map(|(_, group)| group);
-        let resumes = match self.committed_by(group, coordinator, id) {
-            // A committed offset before the log start is out of range, so the reset position applies until the next
-            // commit.
-            Some(committed) if committed < log_start => committed.max(reset_to),
-            committed => committed.unwrap_or(reset_to),
+        // An offset before the log start is out of range, so the reset position applies until the next commit.
+        let in_range = |offset: Offset| {
+            if offset < log_start {
+                offset.max(reset_to)
+            } else {
+                offset
+            }
         };
+        let resumes = self.committed_by(group, coordinator, id).map_or(reset_to, in_range);
         // Records that the owner has fetched are not lost yet.
         let owner = self.owner_with_position(group, id);
-        owner.map_or(resumes, |(_, owned)| owned.processed.min(resumes))
+        owner.map_or(resumes, |(_, owned)| in_range(owned.processed).min(resumes))
     }
 
     /// Returns the owner's number and its state for the partition, if the owner has a position. If two consumers claim the partition,

@@ -4,10 +4,11 @@ use crate::apps::application::ConsumerRole;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{Micros, NodeId, Offset, PartitionId};
 use crate::client::consumer::Consumer;
-use crate::log::{Log, LogEntry};
+use crate::log::Log;
 use crate::server::coordinator::Group;
 use crate::sim::{AuthoritativeReplica, Focus, ReadableLog, RealMember};
 use std::ops::Range;
+use tiny_sort::stable::sort_by_key;
 
 /// The consumers of a group that have one role, with what is looked up once for all their partitions.
 pub(super) struct GroupReader<'w> {
@@ -195,14 +196,19 @@ impl<'w> GroupReader<'w> {
         let Some(app) = self.focus.consumer_app(number) else {
             return 0;
         };
-        let removed = |(entry, offsets): (&LogEntry, Range<Offset>)| {
-            let held = entry.index_of(offsets.end) - entry.index_of(offsets.start);
-            (held as u64).saturating_sub(log.records_in(offsets, false))
-        };
         let held = app.held_batches(id);
-        held.filter(|(_, offsets)| log.may_have_removed(offsets.start))
-            .map(removed)
-            .sum()
+        let mut held = Vec::from_iter(held.filter(|(_, offsets)| log.may_have_removed(offsets.start)));
+        sort_by_key(&mut held, |(_, offsets)| offsets.start);
+        // After a rebalance, a worker can still have a record that the consumer has fetched again. It counts once.
+        let mut counted_until = Offset::ZERO;
+        let mut removed = 0;
+        for (entry, offsets) in held {
+            let offsets = offsets.start.max(counted_until).min(offsets.end)..offsets.end;
+            counted_until = counted_until.max(offsets.end);
+            let records = entry.index_of(offsets.end) - entry.index_of(offsets.start);
+            removed += (records as u64).saturating_sub(log.records_in(offsets, false));
+        }
+        removed
     }
 
     /// Returns the records that have arrived between two backlogs, and those that were finished. An abort takes its
