@@ -49,7 +49,14 @@ impl Session {
                 milestone.about,
                 About::Result(_) | About::Load(_) | About::Rebalanced { .. }
             );
-            let is_checked = !is_of_state || (milestone.at_us == run.now() && !has_acted);
+            // A crash can take a loss back, by leaving the partition to a replica that has the records.
+            let is_outdated = matches!(milestone.about, About::Harm(_))
+                && run
+                    .plan()
+                    .actions
+                    .iter()
+                    .any(|action| (milestone.at_us + 1..run.now()).contains(&action.at_us));
+            let is_checked = (!is_of_state || (milestone.at_us == run.now() && !has_acted)) && !is_outdated;
             self.coverage.entry("stage: milestones").or_default().applied += u64::from(is_checked);
             if is_checked && !(witness.confirms(milestone) && self.told.has_right_harm(milestone, &counts)) {
                 return Err(self.located(&format!("the milestone is false: {milestone:?}")));

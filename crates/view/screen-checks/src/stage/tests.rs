@@ -134,6 +134,15 @@ fn a_fix_promises_nothing_that_a_damaged_cluster_cannot_keep() {
 }
 
 #[test]
+fn a_deleted_record_is_not_missed_again_in_each_rebalance() {
+    let link = "v1;scenario=open-transaction;revision=1;step=5;room.topic=fares;room.group=wallet;\
+                @104.7=hold-script;@104.7=wallet/consumers:2";
+    let session = Session::open(link, 108 * SECOND).unwrap();
+    let mut all = session.playback.run().projections().milestones.all();
+    assert!(!all.any(|one| matches!(one.about, About::Harm(_))));
+}
+
+#[test]
 fn a_hot_key_is_not_blamed_for_a_poison_pill() {
     let mut session = after(&[(PoisonPill, 2), (HotKey, 0)]);
     assert_eq!(

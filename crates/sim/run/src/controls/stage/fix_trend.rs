@@ -3,6 +3,7 @@
 //! Most runs need not be played that long. A trend of [`PartitionProgress`] lasts if the consumer's load explains it.
 
 use crate::Run;
+use crate::derived::capacity::ConsumerCapacity;
 use crate::derived::load::FULL_PERMILLE;
 use crate::derived::projections::rebalance::is_redeploying;
 use partitura_engine::apps::workload::KeyRule;
@@ -21,6 +22,8 @@ const FOLLOWED_US: Micros = 300 * SECOND;
 const LATE_BACKLOG: u64 = 30;
 /// The load from which on the lack of a backlog may be chance.
 const CLOSE_PERMILLE: u32 = 900;
+/// The records per second below which a consumer gets too few between two readings for its load to be known.
+const MIN_CAPACITY: f64 = 10.0;
 
 /// Where the lag goes after a fix, whatever backlog the fix has begun with.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +65,7 @@ impl FixTrend {
     }
 
     /// Plays on until the load explains the trend, or else for [`FOLLOWED_US`]. Also returns whether that time ends on a
-    /// backlog that has not lasted.
+    /// backlog that is new, or that has begun to grow.
     fn follow(run: &mut Run) -> (Self, bool) {
         let mut readings = vec![run.focus().progress()];
         let mut earlier = None;
@@ -80,7 +83,12 @@ impl FixTrend {
         let mut ends_on_backlog = false;
         for one in &mut all {
             let lasting = lasting_trend(one, &readings);
-            ends_on_backlog |= lasting.is_none() && one.waiting >= LATE_BACKLOG;
+            let grows_late = lasting_trend(one, &readings[readings.len() / 2..]) == Some(LagTrend::Grows);
+            ends_on_backlog |= match lasting {
+                None => one.waiting >= LATE_BACKLOG,
+                Some(LagTrend::Grows) => false,
+                Some(LagTrend::Stays | LagTrend::Drains) => grows_late,
+            };
             one.rates.trend = lasting;
         }
         (Self::read(&all), ends_on_backlog)
@@ -132,7 +140,8 @@ fn is_explained(focus: Focus) -> bool {
     let view = focus.view();
     // A cut or a slow disk moves load in ways that the present rates do not foretell.
     let is_impaired = !view.cuts.is_empty() || view.brokers.iter().any(|broker| broker.disk_bytes_per_s.is_some());
-    if is_impaired || is_redeploying(focus) || is_held_up(&view.partitions) {
+    let is_noisy = ConsumerCapacity::of_group(focus).is_some_and(|capacity| capacity.total() < MIN_CAPACITY);
+    if is_impaired || is_noisy || is_redeploying(focus) || is_held_up(&view.partitions) {
         return false;
     }
     let total_load: u32 = view.consumers.iter().filter_map(|one| one.heat_permille).sum();
@@ -160,17 +169,16 @@ fn lasting_trend(one: &PartitionProgress, readings: &[Vec<PartitionProgress>]) -
         together.iter().filter_map(|index| reading.get(*index)).map(value).sum()
     };
 
-    let late = &readings[readings.len() / 2..];
     // A group that cannot commit keeps its lag, however often it reads the records.
     let index = usize::from(one.partition);
-    let of_partition = || late.iter().filter_map(|reading| reading.get(index));
+    let of_partition = || readings.iter().filter_map(|reading| reading.get(index));
     let is_stuck = |other: &PartitionProgress| (other.committed, other.end) == (one.committed, one.end);
     if one.committed.is_some() && of_partition().all(is_stuck) && of_partition().any(|other| other.waiting > 0) {
         return Some(LagTrend::Stays);
     }
     // A backlog that comes and goes leads nowhere.
     let is_gone = |reading: &Vec<PartitionProgress>| sum(reading, |one| one.rates.trend.is_some().into()) == 0;
-    if late.iter().any(is_gone) {
+    if readings[readings.len() / 2..].iter().any(is_gone) {
         return None;
     }
     let (first, last) = (readings.first()?, readings.last()?);
