@@ -50,7 +50,9 @@ impl BrokerLook {
             (ProcessStatus::Running, Some(Severity::Warning)) => Some("slow disk".to_owned()),
             _ => status.notice(),
         };
-        let shows_fencing = sheet.style.details.has(Detail::Sync) || sheet.style.details.has(Detail::Heartbeats);
+        // The first lessons show a fenced broker before any has explained the word.
+        let shows_fencing = !sheet.style.is_simplified
+            && (sheet.style.details.has(Detail::Sync) || sheet.style.details.has(Detail::Heartbeats));
         let status_implies_fencing = matches!(
             status,
             ProcessStatus::Starting | ProcessStatus::Fenced | ProcessStatus::Removed
