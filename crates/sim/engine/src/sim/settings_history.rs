@@ -101,6 +101,12 @@ impl<'w> Focus<'w> {
         self.group_during(0..=self.now)
     }
 
+    /// Whether the group's old consumers have yet to be replaced.
+    #[must_use]
+    pub fn is_redeploying(self) -> bool {
+        self.desired_setup(self.group).groups[self.group] != *self.group()
+    }
+
     /// Whether the group has ever passed over aborted records.
     pub(crate) fn has_read_committed(self) -> bool {
         self.group_so_far().any(GroupSetup::reads_committed)

@@ -4,6 +4,9 @@ use partitura_engine::apps::application::{ApplicationConfig, WorkerOrder};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Focus;
 
+/// The load of a consumer that gets as much as it can process, in thousandths.
+pub(crate) const FULL_PERMILLE: u32 = 1_000;
+
 /// The throughput of a consumer that is always busy. All rates are in records per second.
 #[derive(Debug, Clone, Copy)]
 pub struct ConsumerCapacity {

@@ -1,6 +1,6 @@
 //! Finds out whether the shown group keeps up, and which keys are why it does not.
 
-use super::capacity::ConsumerCapacity;
+use super::capacity::{ConsumerCapacity, FULL_PERMILLE};
 use super::milestone::{LagCause, Load};
 use super::projections::traffic::RouteKey;
 use crate::Run;
@@ -10,8 +10,6 @@ use partitura_engine::observe::{ClusterView, ConsumerView, LagTrend};
 use partitura_engine::sim::{Focus, ProcessState};
 use tiny_sort::stable::sort_by;
 
-/// The load of a consumer that gets as much as it can process, in thousandths.
-pub(crate) const FULL_PERMILLE: u32 = 1_000;
 /// A group that keeps up can have this lag, on top of the records of one second.
 const NEGLIGIBLE_LAG: u64 = 10;
 /// With more hot keys than these, the consumers are simply too slow.

@@ -4,7 +4,7 @@ pub mod capacity;
 pub mod gestures;
 pub mod headline;
 pub mod history;
-pub(crate) mod load;
+mod load;
 pub mod metric_change;
 pub mod milestone;
 pub mod projections;

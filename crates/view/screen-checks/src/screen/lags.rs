@@ -3,9 +3,9 @@
 
 use super::compare::{Comparison, flow_hotspots, number_before};
 use super::events::EventCounts;
-use super::logs::positions;
+use super::logs::{owners, positions};
 use super::report::Report;
-use partitura_engine::base::{NodeId, Offset, PartitionId};
+use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{AlertMetric, Focus};
@@ -165,11 +165,9 @@ impl Comparison {
 /// Counts the records that a consumer of the shown group has fetched and not finished, and that `log` has removed since.
 /// Each record is looked up by its offset, so gaps and markers do not count.
 pub(crate) fn removed_after_fetch(focus: Focus, id: PartitionId, log: &Log) -> u64 {
-    let apps = focus.consumer_apps_of(focus.group().name());
-    let owners = apps.filter(|(number, app)| {
-        focus.is_alive(NodeId::Consumer(*number)) && app.consumer().owned().any(|owned| owned.partition == id)
-    });
-    let held = owners.flat_map(|(_, app)| app.held_batches(id));
+    let owners = owners(focus, focus.group().name(), id).into_iter();
+    let apps = owners.filter_map(|(number, _)| focus.consumer_app(number));
+    let held = apps.flat_map(|app| app.held_batches(id));
     let offsets = held.flat_map(|(entry, unfinished)| {
         let offsets = entry.records().map(|(offset, _)| offset);
         offsets.filter(move |offset| unfinished.contains(offset))

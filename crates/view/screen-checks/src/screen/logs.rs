@@ -147,24 +147,31 @@ fn resume_offset(commit: &OffsetAndMetadata, log: &Log) -> Offset {
     }
 }
 
-/// Returns the next offset to process of each live consumer that believes it owns the partition. A new owner has none.
-/// A former member does not count once the group has committed past it.
-pub(super) fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
+/// Returns each live consumer that believes it owns the partition, with its next offset to process. A new owner has none.
+/// A former member does not count once another consumer has committed past it.
+pub(super) fn owners(focus: Focus, group: &str, id: PartitionId) -> Vec<(u8, Option<Offset>)> {
     let coordinator = focus.group_named(group).map(|(_, group)| group);
     let committed = coordinator.and_then(|group| Some(group.offset_and_metadata(id)?.offset));
-    let mut positions = Vec::new();
+    let mut owners = Vec::new();
     for (number, consumer) in focus.consumers_of(group) {
         let node = NodeId::Consumer(number);
+        let Some(owned) = consumer.owned().find(|owned| owned.partition == id) else {
+            continue;
+        };
+        let position = owned.has_position.then_some(owned.processed);
         let is_member = coordinator.is_some_and(|group| group.members().any(|(member, ..)| member == node));
-        let owned = consumer.owned().find(|owned| owned.partition == id);
-        if let Some(owned) = owned.filter(|_| focus.is_alive(node)) {
-            let position = owned.has_position.then_some(owned.processed);
-            if is_member || consumer.generation().is_none() || position.is_none() || position >= committed {
-                positions.push(position);
-            }
+        let was_member = !is_member && consumer.generation().is_some();
+        let is_passed = position.is_some() && committed > position && committed > owned.committed;
+        if focus.is_alive(node) && !(was_member && is_passed) {
+            owners.push((number, position));
         }
     }
-    positions
+    owners
+}
+
+/// Returns the positions of the partition's [`owners`].
+pub(super) fn positions(focus: Focus, group: &str, id: PartitionId) -> Vec<Option<Offset>> {
+    Vec::from_iter(owners(focus, group, id).into_iter().map(|(_, position)| position))
 }
 
 /// Whether the commit's metadata, such as `3-3,7-9`, lists the offset as redriven out of turn.

@@ -51,6 +51,7 @@ fn the_views_draw_a_blocking_record_only_while_its_consumer_has_it() {
 fn seeds_that_once_failed_pass() {
     let seeds = [
         965_065,    // A long DLQ ends in a transaction's marker.
+        55_000_123, // A consumer that has left its group holds deleted records, which it has committed itself.
         24_000_323, // A reset skips a redriven record in a retry topic.
         24_002_111, // A dead letter has a duplicate that was processed.
         25_001_691, // A reset skips the original of a deleted dead letter.

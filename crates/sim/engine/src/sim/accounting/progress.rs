@@ -89,11 +89,11 @@ impl<'w> Focus<'w> {
         (owned.has_position && !self.is_superseded(group, number, &owned)).then_some((number, owned))
     }
 
-    /// Whether a consumer only believes that it has a partition: it is out of the group, which has committed past it.
+    /// Whether a consumer only believes that it has a partition: it is out of the group, and another has committed past it.
     pub(crate) fn is_superseded(self, group: &str, number: u8, owned: &OwnedPartition) -> bool {
         self.group_named(group).is_some_and(|(_, group)| {
             owned.has_position
-                && group.committed(owned.partition) > Some(owned.processed)
+                && group.committed(owned.partition) > owned.committed.max(Some(owned.processed))
                 // A consumer with `assign()` was never a member.
                 && self.consumer(number).is_some_and(|consumer| consumer.generation().is_some())
                 && group.members().all(|(node, ..)| node != NodeId::Consumer(number))

@@ -3,9 +3,7 @@
 //! Most runs need not be played that long. A trend of [`PartitionProgress`] lasts if the consumer's load explains it.
 
 use crate::Run;
-use crate::derived::capacity::ConsumerCapacity;
-use crate::derived::load::FULL_PERMILLE;
-use crate::derived::projections::rebalance::is_redeploying;
+use crate::derived::capacity::{ConsumerCapacity, FULL_PERMILLE};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{Micros, SECOND};
 use partitura_engine::observe::{ConsumerView, LagTrend, OwnedView, PartitionProgress, PartitionView};
@@ -141,7 +139,7 @@ fn is_explained(focus: Focus) -> bool {
     // A cut or a slow disk moves load in ways that the present rates do not foretell.
     let is_impaired = !view.cuts.is_empty() || view.brokers.iter().any(|broker| broker.disk_bytes_per_s.is_some());
     let is_noisy = ConsumerCapacity::of_group(focus).is_some_and(|capacity| capacity.total() < MIN_CAPACITY);
-    if is_impaired || is_noisy || is_redeploying(focus) || is_held_up(&view.partitions) {
+    if is_impaired || is_noisy || focus.is_redeploying() || is_held_up(&view.partitions) {
         return false;
     }
     let total_load: u32 = view.consumers.iter().filter_map(|one| one.heat_permille).sum();

@@ -97,7 +97,7 @@ impl Run {
     /// Returns a consumer that is down, and that a redeployment of the shown group would start.
     pub(crate) fn revived_by_redeployment(&self) -> Option<u8> {
         let focus = self.focus();
-        if crate::derived::projections::rebalance::is_redeploying(focus) {
+        if focus.is_redeploying() {
             return None;
         }
         let mut numbers = focus.own_apps().map(|(number, _)| number);

@@ -6,7 +6,6 @@ use crate::controls::stage::ServiceState;
 use crate::derived::load::{falls_behind, is_overloaded, running_consumers};
 use crate::derived::milestone::{Gesture, HarmKind, RecordFate};
 use crate::derived::projections::open_gesture::{OpenGesture, UsersRecord};
-use crate::derived::projections::rebalance::is_redeploying;
 use crate::derived::symptom::{Blockage, SymptomKind, Symptoms, is_cut_off};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{BrokerId, Micros, NodeId, SECOND};
@@ -168,7 +167,7 @@ impl Run {
             _ => false,
         };
         is_of_gesture
-            || is_redeploying(focus)
+            || focus.is_redeploying()
             || is_joining
             || view.group.member_list.iter().any(|member| !works(member.consumer))
             || (has_workers && is_rebalancing)

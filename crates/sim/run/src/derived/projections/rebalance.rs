@@ -46,7 +46,7 @@ impl RebalanceWatch {
 
     /// Returns the rebalance, if it has just ended.
     pub(crate) fn check(&mut self, focus: Focus) -> Option<About> {
-        if !self.is_open || focus.history().is_none_or(GroupHistory::is_rebalancing) || is_redeploying(focus) {
+        if !self.is_open || focus.history().is_none_or(GroupHistory::is_rebalancing) || focus.is_redeploying() {
             return None;
         }
         let owners: Vec<u8> = focus.progress().iter().map(|row| row.owner).collect::<Option<_>>()?;
@@ -73,9 +73,4 @@ impl RebalanceWatch {
             moved,
         })
     }
-}
-
-/// Whether the group's old consumers have yet to be replaced.
-pub(crate) fn is_redeploying(focus: Focus) -> bool {
-    focus.desired_setup(focus.group).groups[focus.group] != *focus.group()
 }

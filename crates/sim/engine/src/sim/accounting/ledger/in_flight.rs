@@ -1,6 +1,7 @@
 //! Finds the records that a producer with `acks=0` counts as sent, and that a leader may still append.
 
 use crate::base::{BrokerId, NodeId};
+use crate::server::broker::Broker;
 use crate::sim::Focus;
 use crate::sim::event_loop::queue::QueuedEvent;
 use crate::wire::{Acks, Message, ProduceRequest, RequestBody};
@@ -18,7 +19,7 @@ impl Focus<'_> {
         let leader = self
             .topic_id()
             .and_then(|topic| self.image().leader(topic.partition_at(partition)));
-        let brokers = self.brokers().map(|broker| broker.id());
+        let brokers = self.brokers().map(Broker::id);
         let delayed = brokers
             .filter(|broker| leader.is_none_or(|leader| leader == *broker))
             .flat_map(|broker| self.delayed_requests(producer, broker));
