@@ -26,7 +26,8 @@ async function exportPicture(page, colour) {
   expect(files[0]).toContain("data:font/woff2;base64,d09GMg");
   const found = await page.evaluate(
     async ([svg, png, colour]) => {
-      const file = new DOMParser().parseFromString(svg, "image/svg+xml");
+      // A parsed document has the page's policy, which allows no such style.
+      const file = new DOMParser().parseFromString(svg.replace(/<style>.*<\/style>/, ""), "image/svg+xml");
       const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
       await image.decode();
       const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
