@@ -5,6 +5,7 @@ mod lessons;
 mod motion;
 mod quantities;
 mod scale;
+mod stage;
 
 use crate::choices::{Choices, ClientsPicture};
 use crate::drawing::Drawing;
