@@ -24,6 +24,11 @@ pub(in crate::views::flow) struct Database {
 impl Database {
     pub(super) fn new(sheet: &Sheet) -> Self {
         let mut effects = sheet.focus.effects();
+        // The stage counts what a replay repeats apart, as no harm.
+        if sheet.style.stage_tab.is_some() {
+            let replayed = sheet.run.projections().harm.replayed(sheet.focus);
+            effects.repeated = effects.repeated.saturating_sub(replayed);
+        }
         // The duplicates would give away the answer.
         if sheet.style.hides_results {
             effects.repeated = 0;

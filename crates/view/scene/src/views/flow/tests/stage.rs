@@ -73,3 +73,12 @@ fn a_second_group_leaves_the_tiles_as_they_are() {
     assert!(picture.logs.iter().all(|log| log.strip.squares.is_none()));
     assert!(picture.texts().iter().any(|text| text.starts_with("lag ")));
 }
+
+#[test]
+fn what_a_replay_repeats_is_not_marked_as_stored_twice() {
+    let mut playback = on_stage(StageTab::Consumers, "seed=42", 20 * SECOND);
+    playback.execute(Intent::Replay);
+    go_to(&mut playback, 35 * SECOND);
+    assert!(playback.run().focus().effects().repeated > 0);
+    assert!(!texts(&playback).concat().contains("twice"));
+}
