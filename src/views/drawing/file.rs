@@ -15,7 +15,7 @@ use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
 const PIXEL_RATIO: u32 = 2;
 
 /// Returns an SVG file of the picture with its caption, in the page's theme. Two compared runs are side by side.
-/// It shows the moment of the call, however long its font takes to arrive.
+/// The file shows the moment of the call, even if the font takes a while to arrive.
 pub fn svg(context: &RunContext) -> impl Future<Output = String> + use<> {
     let page = context.read();
     let shown = context.dispatch::<ShownDrawings>().get();

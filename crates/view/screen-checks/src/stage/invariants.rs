@@ -184,7 +184,7 @@ impl Told {
     /// Each rise of a counter of harm has its milestone, unless it continues one since the last gesture.
     fn untold_harm(&self, counts: &BTreeMap<&str, u64>) -> Option<String> {
         let gesture_us = self.gesture_before_us?;
-        // A repeated record is out of order, too, but it is told as a repeat.
+        // A repeated record is out of order, too, but its milestone calls it a repeat.
         let repeats = ["replayed", "twice"]
             .iter()
             .any(|id| counts.get(id) != self.counts.get(id));
